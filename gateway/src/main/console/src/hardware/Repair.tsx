@@ -36,6 +36,11 @@ export function Repair() {
               <Text size="sm">{consequence(word, repair)}</Text>
             </Group>
             {repair.repair !== "DONE" && <Work repair={repair} />}
+            {status.data?.siteBacklogs.map(({ site, volumes, seconds }) => (
+              <Text key={site} size="sm">
+                {volumes === 0 ? t.siteCaughtUp(site) : t.siteBacklog(site, duration(Math.max(seconds, 1)))}
+              </Text>
+            ))}
             {repair.crowded > 0 && <Text size="sm">{t.crowded(repair.crowded)}</Text>}
           </Stack>
         </Paper>

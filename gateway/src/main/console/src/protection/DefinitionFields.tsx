@@ -1,5 +1,5 @@
 import { NativeSelect, SegmentedControl, SimpleGrid, Stack, TextInput } from "@mantine/core";
-import { type Definition, parseScheme, type Scheme, schemeName } from "./definition";
+import { type Definition, isPerSite, parseScheme, type Scheme, schemeName } from "./definition";
 import { t } from "./texts";
 
 const range = (first: number, last: number) => Array.from({ length: last - first + 1 }, (_, n) => String(first + n));
@@ -7,6 +7,7 @@ const range = (first: number, last: number) => Array.from({ length: last - first
 const COPIES = range(1, 5);
 const DATA_CHUNKS = range(2, 20);
 const PARITY_CHUNKS = range(1, 6);
+const EXAMPLES: Record<string, string> = { copies: "replica-3", code: "ec-4+2", sites: "uk:3,us:2:async" };
 
 export function DefinitionFields({ value, onChange }: { value: Definition; onChange: (value: Definition) => void }) {
   const scheme = parseScheme(value.large);
@@ -20,12 +21,21 @@ export function DefinitionFields({ value, onChange }: { value: Definition; onCha
         data={[
           { value: "copies", label: t.copies },
           { value: "code", label: t.erasureCode },
+          { value: "sites", label: t.perSite },
         ]}
-        value={scheme.coded ? "code" : "copies"}
-        onChange={(kind) => change({ large: kind === "code" ? "ec-4+2" : "replica-3" })}
+        value={isPerSite(value.large) ? "sites" : scheme.coded ? "code" : "copies"}
+        onChange={(kind) => change({ large: EXAMPLES[kind] ?? "" })}
       />
       <SimpleGrid cols={2} spacing="sm">
-        {scheme.coded ? (
+        {isPerSite(value.large) ? (
+          <TextInput
+            label={t.siteSchemes}
+            description={t.siteSchemesHint}
+            style={{ gridColumn: "span 2" }}
+            value={value.large}
+            onChange={({ target }) => change({ large: target.value || ":" })}
+          />
+        ) : scheme.coded ? (
           <>
             <NativeSelect
               label={t.dataChunks}

@@ -7,12 +7,13 @@ import { locale } from "../language/catalogue";
 import { bytes, count, duration, sentence } from "../language/format";
 import { Loaded } from "../ui/Loaded";
 import { Facts } from "../ui/values";
-import { type Definition, overhead, parseScheme } from "./definition";
+import { type Definition, overhead } from "./definition";
+import { SiteLosses } from "./SiteLosses";
 import { t } from "./texts";
 
 const factor = new Intl.NumberFormat(locale, { maximumFractionDigits: 2 });
 
-export const overheadOf = (scheme: string) => `${factor.format(overhead(parseScheme(scheme)))}×`;
+export const overheadOf = (scheme: string) => `${factor.format(overhead(scheme))}×`;
 
 export function domainName(domain: string): string {
   const names: Record<string, string> = t.domains;
@@ -103,6 +104,7 @@ function Details({ plan }: { plan: Schema["Plan"] }) {
           ))}
         </Table.Tbody>
       </Table>
+      <SiteLosses losses={plan.siteLosses ?? []} />
       <Facts
         facts={[
           [t.placement, sentence(plan.rule ?? "")],

@@ -44,4 +44,10 @@ export const schemeName = ({ coded, data, redundant }: Scheme) =>
   coded ? `ec-${data}+${redundant}` : `replica-${redundant + 1}`;
 
 /** The bytes on disk for each byte of an object. */
-export const overhead = ({ data, redundant }: Scheme) => (data + redundant) / data;
+export function overhead(name: string): number {
+  const terms = name.split(",").map((term) => parseScheme(term.split(":")[1] ?? term));
+  return terms.reduce((sum, { data, redundant }) => sum + (data + redundant) / data, 0);
+}
+
+/** Whether a scheme names sites, as `uk:3,us:2` does, or is being typed to do so. */
+export const isPerSite = (name: string) => name !== "" && !/^(replica-\d+|ec-\d+\+\d+)$/.test(name);

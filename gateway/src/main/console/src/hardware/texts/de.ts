@@ -85,6 +85,8 @@ export const de: typeof en = {
   noSpare: "Manche Daten haben keine weitere Kopie und können beim nächsten Plattenausfall verloren gehen.",
   unreadable: (volumes) =>
     `Nicht vollständig lesbare Volumes: ${count(volumes)}. Bringen Sie die fehlenden Platten zurück, wenn möglich.`,
+  siteCaughtUp: (site) => `Der asynchrone Standort ${site} hat aufgeholt.`,
+  siteBacklog: (site, age) => `Rückstand des asynchronen Standorts ${site}: bis zu ${age}.`,
   metadataLackCopy: "Die Volumes sind vollständig, aber eine Kopie der Metadaten fehlt oder holt auf.",
   crowded: (volumes) =>
     `Volumes mit zu vielen Mitgliedern in einem Host, Rack oder Standort: ${count(volumes)}. Sie überstehen dessen Verlust möglicherweise nicht.`,

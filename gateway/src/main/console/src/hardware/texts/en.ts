@@ -81,6 +81,8 @@ export const en = {
   noSpare: "Some data have no spare copy, so the next disk failure can lose them.",
   unreadable: (volumes: number) =>
     `${plural(volumes, "volume", "volumes")} cannot be read completely. Bring the missing disks back if you can.`,
+  siteCaughtUp: (site: string) => `The asynchronous site ${site} has caught up.`,
+  siteBacklog: (site: string, age: string) => `The asynchronous site ${site} may lack writes of the last ${age}.`,
   metadataLackCopy: "The volumes are complete, but a copy of the metadata is missing or catching up.",
   crowded: (volumes: number) =>
     `Volumes with too many members in one host, rack or site: ${count(volumes)}. They may not survive its loss.`,

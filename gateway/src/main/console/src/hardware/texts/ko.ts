@@ -82,6 +82,8 @@ export const ko: typeof en = {
   noSpare: "일부 데이터에 여분의 복사본이 없어 다음 디스크 고장 시 손실될 수 있습니다.",
   unreadable: (volumes) =>
     `볼륨 ${count(volumes)}개를 완전히 읽을 수 없습니다. 가능하면 누락된 디스크를 되돌려 놓으세요.`,
+  siteCaughtUp: (site) => `비동기 사이트 ${site}의 복제가 완료되었습니다.`,
+  siteBacklog: (site, age) => `비동기 사이트 ${site}에 최근 ${age} 동안의 쓰기가 없을 수 있습니다.`,
   metadataLackCopy: "볼륨은 완전하지만 메타데이터 복사본이 없거나 따라잡는 중입니다.",
   crowded: (volumes) =>
     `한 호스트, 랙 또는 사이트에 멤버가 너무 많은 볼륨: ${count(volumes)}개. 그곳이 손실되면 견디지 못할 수 있습니다.`,

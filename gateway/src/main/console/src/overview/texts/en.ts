@@ -32,6 +32,7 @@ export const en = {
     REPAIR_BLOCKED: "Repair blocked",
     VOLUMES_DEGRADED: "Redundancy reduced",
     CHUNKS_AWAIT_REPAIR: "Repair pending",
+    SITE_BEHIND: "Site is behind",
     METADATA_DEGRADED: "Metadata degraded",
     VOLUMES_CROWDED: "Copies too close together",
     DISK_NEARLY_FULL: "Disk nearly full",

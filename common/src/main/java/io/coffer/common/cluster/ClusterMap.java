@@ -184,11 +184,15 @@ public record ClusterMap(
         return disk != null && disk.draining() || node != null && node.draining();
     }
 
-    /** Counts the members of a volume that are current and not gone. */
+    /** Counts the distinct chunks of the members of a volume that are current and not gone. */
     public int countCurrent(Volume volume) {
-        return (int) volume.members().stream()
-                .filter(member -> member.isCurrent() && !isGone(member.location()))
-                .count();
+        return volume.scheme().distinct(volume.slots(member -> member.isCurrent() && !isGone(member.location())));
+    }
+
+    /** The site of a node; empty for an unknown one. */
+    public String site(NodeId id) {
+        Node node = nodes.get(id);
+        return node == null ? "" : FailureDomains.name(FailureDomain.SITE, node);
     }
 
     /** The free part of the fullest among a volume's disks that have not failed, from 0 to 1. */

@@ -3,6 +3,7 @@ package io.coffer.common.cluster;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metric.MetricSet;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -63,6 +64,21 @@ public final class ClusterMetrics {
                         .gauge("coffer.nodes", "Nodes by role and state: up, down or lost", () -> count);
             }
         }
+    }
+
+    public static void backlog(ClusterMap map, long nowMillis, MetricSet now) {
+        List<SiteBacklog> sites = SiteBacklog.of(map);
+        now.gauge(
+                "coffer.sites.backlog.seconds",
+                "The age of the oldest write that an asynchronous site may lack",
+                () -> sites.stream()
+                        .mapToLong(site -> site.seconds(nowMillis))
+                        .max()
+                        .orElse(0));
+        now.gauge(
+                "coffer.sites.backlog.volumes",
+                "Volumes with writes that an asynchronous site may lack, summed over the sites",
+                () -> sites.stream().mapToInt(SiteBacklog::volumes).sum());
     }
 
     /** @param silence the time since each node's last heartbeat */

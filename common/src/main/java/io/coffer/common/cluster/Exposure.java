@@ -4,6 +4,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * The remaining redundancy of a volume, or of a number of volumes for which it is equal.
@@ -28,8 +30,10 @@ public record Exposure(int spare, int missing, int volumes) {
 
     /** Returns the redundancy of one volume. */
     public static Exposure of(ClusterMap map, Volume volume) {
-        int readable = RepairStatus.readableSlots(map, volume);
-        return new Exposure(
-                readable - volume.scheme().readQuorum(), volume.scheme().width() - readable, 1);
+        IntPredicate readable = RepairStatus.readableSlots(map, volume);
+        long missing = IntStream.range(0, volume.members().size())
+                .filter(readable.negate())
+                .count();
+        return new Exposure(volume.scheme().spare(readable), (int) missing, 1);
     }
 }

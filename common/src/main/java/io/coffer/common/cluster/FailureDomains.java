@@ -136,7 +136,9 @@ public final class FailureDomains {
 
     /** Returns the placement rule for a kind of volume in this cluster. */
     public Spread spread(VolumeKind kind) {
-        return within(kind.sites()).spreadHere(kind);
+        return kind.scheme() instanceof PerSiteScheme
+                ? new Spread(kind, kind.parts().stream().map(this::spread).toList())
+                : within(kind.sites()).spreadHere(kind);
     }
 
     private Spread spreadHere(VolumeKind kind) {
@@ -149,7 +151,7 @@ public final class FailureDomains {
             }
         }
         FailureDomain level = kind.across() == null ? widest : kind.across();
-        return new Spread(this, level, maxPerDomain(kind, level), widest);
+        return new Spread(this, kind, level, maxPerDomain(kind, level), widest);
     }
 
     /**
@@ -161,11 +163,11 @@ public final class FailureDomains {
         if (level == FailureDomain.DISK) {
             return 1;
         }
-        return switch (kind.scheme()) {
-            case ProtectionScheme.ErasureCoded coded -> coded.parity();
-            case ProtectionScheme.Replicated copies ->
-                kind.across() == null ? 1 : Math.max(1, copies.width() - copies.writeQuorum());
-        };
+        ProtectionScheme scheme = kind.scheme();
+        if (scheme instanceof ProtectionScheme.ErasureCoded coded) {
+            return coded.parity();
+        }
+        return kind.across() == null ? 1 : Math.max(1, scheme.width() - scheme.writeQuorum());
     }
 
     /** Counts the members of one volume that fit on some disks, given a maximum for each domain of the level. */
@@ -183,9 +185,14 @@ public final class FailureDomains {
 
     /** Describes what the cluster lacks for volumes of a kind; empty if it lacks nothing. Only {@link #serving} disks count. */
     public Optional<String> lacks(VolumeKind kind) {
-        return within(kind.sites())
-                .lacksHere(kind)
-                .map(lack -> kind.sites().isAny() ? lack : "in " + kind.sites().inWords() + ", " + lack);
+        return kind.parts().stream()
+                .flatMap(part -> within(part.sites())
+                        .lacksHere(part)
+                        .map(lack -> part.sites().isAny()
+                                ? lack
+                                : "in " + part.sites().inWords() + ", " + lack)
+                        .stream())
+                .findFirst();
     }
 
     private Optional<String> lacksHere(VolumeKind kind) {

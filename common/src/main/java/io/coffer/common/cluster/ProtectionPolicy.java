@@ -56,7 +56,7 @@ public record ProtectionPolicy(
         return Optional.ofNullable(BUILT_IN.get(name));
     }
 
-    /** The policy that every cluster has under the name of a scheme, such as {@code replica-3} or {@code ec-4+2}. */
+    /** The standard policy of a scheme. Every cluster has it under the scheme's name, such as {@code ec-4+2}, unless the scheme names sites. */
     public static ProtectionPolicy of(ProtectionScheme scheme) {
         return switch (scheme) {
             case ProtectionScheme.Replicated copies -> new ProtectionPolicy(copies.toString(), copies, copies, 0, null);
@@ -67,6 +67,14 @@ public record ProtectionPolicy(
                         coded.asCopies(),
                         (long) coded.data() * BlockChecksums.BLOCK_SIZE,
                         null);
+            case PerSiteScheme each ->
+                new ProtectionPolicy(
+                        each.toString(),
+                        each,
+                        each.asCopies(),
+                        of(each.layout()).smallBelow(),
+                        null,
+                        each.sites());
         };
     }
 
@@ -80,8 +88,11 @@ public record ProtectionPolicy(
      * replicated anyway.
      */
     public Optional<VolumeKind> standInFor(VolumeKind kind) {
-        if (!(kind.scheme() instanceof ProtectionScheme.ErasureCoded coded)) {
+        if (!(kind.scheme().layout() instanceof ProtectionScheme.ErasureCoded coded)) {
             return Optional.empty();
+        }
+        if (kind.scheme() instanceof PerSiteScheme each) {
+            return Optional.of(new VolumeKind(each.asCopies(), small.equals(each.asCopies()) ? across : null, sites));
         }
         boolean smallWillDo = small instanceof ProtectionScheme.Replicated(int copies)
                 && copies >= coded.asCopies().copies();

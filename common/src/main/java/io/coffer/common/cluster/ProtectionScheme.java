@@ -1,10 +1,18 @@
 package io.coffer.common.cluster;
 
+import io.coffer.common.codec.Messages;
 import io.coffer.proto.metadata.ValueMessages;
+import java.util.List;
 import java.util.Locale;
+import java.util.function.IntPredicate;
 
-/** Defines how an extent is stored as chunks: as {@code copies} full replicas, or as {@code data + parity} erasure-coded pieces. */
-public sealed interface ProtectionScheme {
+/**
+ * Defines how an extent is stored as chunks: as {@code copies} full replicas, as {@code data + parity} erasure-coded pieces, or in one of these
+ * forms in each of several sites. In the last case the slots of a volume are not interchangeable, so callers ask the methods that take a set of
+ * slots instead of comparing a count with a quorum.
+ */
+public sealed interface ProtectionScheme
+        permits ProtectionScheme.Replicated, ProtectionScheme.ErasureCoded, PerSiteScheme {
     int MAX_COPIES = 5;
 
     /** The bounds of the codes that an operator can choose. The disk format could hold wider ones. */
@@ -16,15 +24,64 @@ public sealed interface ProtectionScheme {
     /** The number of members of a volume of this scheme. */
     int width();
 
-    /** The number of chunks that must be durable before a write is acknowledged. */
+    /** The least number of chunks that must be durable before a write is acknowledged. */
     int writeQuorum();
 
-    /** The number of chunks that it takes to read an extent. */
+    /** The number of {@linkplain #distinct distinct} chunks that it takes to read an extent. */
     int readQuorum();
 
     /** The number of member failures that the scheme tolerates without data loss. */
     default int losses() {
-        return width() - readQuorum();
+        return spare(slot -> true);
+    }
+
+    /** The replication or the code that defines the bytes of the chunks. It is stored with each chunk. */
+    default ProtectionScheme layout() {
+        return this;
+    }
+
+    /** The index of a slot's chunk in the code. Slots of different sites that have the same index store the same bytes. */
+    default int piece(int slot) {
+        return slot;
+    }
+
+    /** Whether writes leave a slot out, so that it gets its chunks by catching up. */
+    default boolean isAsync(int slot) {
+        return false;
+    }
+
+    /** Counts some slots. Those that store the same piece of a code count once. */
+    default int distinct(IntPredicate slots) {
+        int count = 0;
+        for (int slot = 0; slot < width(); slot++) {
+            count += slots.test(slot) ? 1 : 0;
+        }
+        return count;
+    }
+
+    /** Whether the chunks of some slots suffice to read an extent. */
+    default boolean isReadQuorum(IntPredicate slots) {
+        return distinct(slots) >= readQuorum();
+    }
+
+    /** Whether a write may be acknowledged once the chunks of some slots are durable. */
+    default boolean isWriteQuorum(IntPredicate slots) {
+        return distinct(slots) >= writeQuorum();
+    }
+
+    /** How many of some slots may be lost, whichever they are, while the rest stay readable; negative if they are too few already. */
+    default int spare(IntPredicate slots) {
+        return distinct(slots) - readQuorum();
+    }
+
+    /**
+     * Whether every acknowledged extent can be read from some slots, whichever write quorum it had.
+     *
+     * @param complete the slots that have every extent
+     * @param intact the slots that have the extents that they acknowledged, and may have missed others
+     */
+    default boolean isAlwaysReadable(IntPredicate complete, IntPredicate intact) {
+        return isReadQuorum(complete) || distinct(complete.or(intact)) - (width() - writeQuorum()) >= readQuorum();
     }
 
     /** Full replicas, each of the extent's length. Written {@code replica-3}. */
@@ -113,6 +170,15 @@ public sealed interface ProtectionScheme {
                 "'" + text + "' is not a protection scheme: write replica-N or ec-K+M, such as replica-3 or ec-4+2");
     }
 
+    /**
+     * Parses a scheme for each site, or else as {@link #parse} does.
+     *
+     * @throws IllegalArgumentException if the text is no scheme
+     */
+    static ProtectionScheme parseWithSites(String text) {
+        return PerSiteScheme.isLike(text) ? PerSiteScheme.parse(text) : parse(text);
+    }
+
     private static int within(int number, int least, int most, String scheme, String what) {
         if (number < least || number > most) {
             throw new IllegalArgumentException(
@@ -139,10 +205,15 @@ public sealed interface ProtectionScheme {
             case Replicated(int copies) -> m.setCopies(copies).build();
             case ErasureCoded(int data, int parity) ->
                 m.setData(data).setParity(parity).build();
+            case PerSiteScheme(List<SiteTerm> terms) ->
+                m.addAllTerms(Messages.map(terms, SiteTerm::toMessage)).build();
         };
     }
 
     static ProtectionScheme fromMessage(ValueMessages.Scheme m) {
+        if (m.getTermsCount() > 0) {
+            return new PerSiteScheme(Messages.map(m.getTermsList(), SiteTerm::fromMessage));
+        }
         return m.getCopies() != 0 ? new Replicated(m.getCopies()) : new ErasureCoded(m.getData(), m.getParity());
     }
 }

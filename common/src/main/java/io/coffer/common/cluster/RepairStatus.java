@@ -1,14 +1,17 @@
 package io.coffer.common.cluster;
 
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
 /**
  * Counts the volumes of a cluster by their health.
  *
  * @param volumes all volumes
- * @param healthy volumes whose members all answer, and are current or only rebalancing
+ * @param healthy volumes whose members all answer and need no {@linkplain #needsRepair repair}
  * @param degraded volumes that are not healthy, but have a write quorum of fully readable slots
  * @param atRisk volumes without that quorum whose data are still readable
  * @param unavailable volumes whose data are unreadable, or whose absent disks may have the only chunks of some extents
- * @param membersBehind members that may lack chunks
+ * @param membersBehind members that may lack chunks, apart from that backlog
  * @param membersGone members whose node or disk is not expected to return
  */
 public record RepairStatus(
@@ -21,15 +24,14 @@ public record RepairStatus(
         int behind = 0;
         int gone = 0;
         for (Volume volume : map.volumes().values()) {
-            int live = readableSlots(map, volume);
-            for (Member member : volume.members()) {
-                behind += needsRepair(map, member) ? 1 : 0;
+            for (int slot = 0; slot < volume.members().size(); slot++) {
+                Member member = volume.members().get(slot);
+                behind += needsRepair(map, volume, slot) ? 1 : 0;
                 gone += map.isGone(member.location()) ? 1 : 0;
             }
-            // A moving member's previous disk may have missed writes, which the map records only from version 6.
-            if (live == volume.scheme().width() && volume.members().stream().noneMatch(member -> needsRepair(map, member))) {
+            if (isHealthy(map, volume)) {
                 healthy++;
-            } else if (live >= volume.scheme().writeQuorum()) {
+            } else if (volume.scheme().isWriteQuorum(readableSlots(map, volume))) {
                 degraded++;
             } else if (isReadable(map, volume)) {
                 atRisk++;
@@ -46,33 +48,33 @@ public record RepairStatus(
      * others has.
      */
     public static boolean isReadable(ClusterMap map, Volume volume) {
-        ProtectionScheme scheme = volume.scheme();
-        int readable = 0;
-        int intact = 0;
-        for (Member member : volume.members()) {
-            if (isFullyReadable(map, member)) {
-                readable++;
-            } else if (map.answers(member.location())
-                    && (member.behindSinceMillis() > Member.BEHIND_AT_ANY_AGE || hasBothDisks(map, member))) {
-                intact++;
-            }
-        }
-        int mayHaveMissed = Math.min(intact, scheme.width() - scheme.writeQuorum());
-        return readable + intact - mayHaveMissed >= scheme.readQuorum();
+        return volume.scheme()
+                .isAlwaysReadable(
+                        readableSlots(map, volume),
+                        volume.slots(member -> map.answers(member.location())
+                                && (member.behindSinceMillis() > Member.BEHIND_AT_ANY_AGE
+                                        || hasBothDisks(map, member))));
     }
 
-    /** Whether a member is behind, except for a rebalancing one whose two disks answer and together hold every extent. */
-    public static boolean needsRepair(ClusterMap map, Member member) {
-        return !member.isCurrent() && !(member.rebalancing() && isFullyReadable(map, member));
+    /** Whether all members of a volume answer and need no repair. */
+    public static boolean isHealthy(ClusterMap map, Volume volume) {
+        return IntStream.range(0, volume.members().size())
+                .allMatch(volume.slots(member -> map.answers(member.location())).and(slot -> !needsRepair(map, volume, slot)));
     }
 
-    /** Counts the slots of a volume that are fully readable now. */
-    static int readableSlots(ClusterMap map, Volume volume) {
-        int readable = 0;
-        for (Member member : volume.members()) {
-            readable += isFullyReadable(map, member) ? 1 : 0;
-        }
-        return readable;
+    /** Whether a slot is behind for another reason than an asynchronous site or rebalancing. */
+    public static boolean needsRepair(ClusterMap map, Volume volume, int slot) {
+        return !volume.isOnTrack(slot) && !isRebalancing(map, volume.members().get(slot));
+    }
+
+    /** Whether a member moves only for the balance, and its two disks answer and together hold every extent. */
+    public static boolean isRebalancing(ClusterMap map, Member member) {
+        return member.rebalancing() && isFullyReadable(map, member);
+    }
+
+    /** The slots of a volume that are fully readable now. */
+    public static IntPredicate readableSlots(ClusterMap map, Volume volume) {
+        return volume.slots(member -> isFullyReadable(map, member));
     }
 
     /** Whether all chunks of a slot are readable now: from a current member, or from the two disks of a move that has missed no write. */

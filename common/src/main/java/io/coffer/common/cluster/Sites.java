@@ -24,11 +24,13 @@ public record Sites(List<String> names) {
         if (names.size() > MAX_NAMES) {
             throw new IllegalArgumentException("at most " + MAX_NAMES + " sites can be named");
         }
-        for (String name : names) {
-            if (!NAME.matcher(name).matches()) {
-                throw new IllegalArgumentException(
-                        "'" + name + "' is not the name of a site, which is the first part of a node's location");
-            }
+        names.forEach(Sites::requireName);
+    }
+
+    static void requireName(String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException(
+                    "'" + name + "' is not the name of a site, which is the first part of a node's location");
         }
     }
 

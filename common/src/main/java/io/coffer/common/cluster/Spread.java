@@ -13,12 +13,19 @@ import java.util.stream.Stream;
  *
  * <p>Domains are nested, and the cost of a member only rises with its neighbours. Greedily choosing the least crowded disk therefore never
  * reaches a dead end and yields the best placement, whichever disk comes first (the placements are the bases of a laminar matroid).
+ *
+ * <p>A scheme for each site has a separate rule for the members of each site. {@link #at} returns the rule of one slot.
  */
 public final class Spread {
     /** More than the members of any volume, so that one neighbour at a level outweighs all at the levels that matter less. */
     private static final int LEVEL_WEIGHT = 64;
 
     private final FailureDomains domains;
+    private final VolumeKind kind;
+
+    /** The rules of the kind's parts; empty unless it has a scheme for each site. */
+    private final List<Spread> parts;
+
     private final FailureDomain level;
     private final int maxPerDomain;
 
@@ -26,7 +33,9 @@ public final class Spread {
     private final List<FailureDomain> priorities;
 
     /** @param widest the widest level at which the cluster can tolerate the failure of a domain; wider levels matter least */
-    Spread(FailureDomains domains, FailureDomain level, int maxPerDomain, FailureDomain widest) {
+    Spread(FailureDomains domains, VolumeKind kind, FailureDomain level, int maxPerDomain, FailureDomain widest) {
+        this.kind = kind;
+        this.parts = List.of();
         this.domains = domains;
         this.level = level;
         this.maxPerDomain = maxPerDomain;
@@ -34,6 +43,36 @@ public final class Spread {
                         Stream.of(FailureDomain.values()).filter(other -> other.compareTo(widest) >= 0),
                         Stream.of(FailureDomain.values()).filter(other -> other.compareTo(widest) < 0))
                 .toList();
+    }
+
+    /** Combines the rules of several sites. Its level and its maximum are those of the first. */
+    Spread(VolumeKind kind, List<Spread> parts) {
+        Spread first = parts.getFirst();
+        this.kind = kind;
+        this.parts = parts;
+        this.domains = first.domains;
+        this.level = first.level;
+        this.maxPerDomain = first.maxPerDomain;
+        this.priorities = first.priorities;
+    }
+
+    /** The rule for the member in one slot. */
+    public Spread at(int slot) {
+        return parts.isEmpty() ? this : parts.get(kind.partOf(slot));
+    }
+
+    /** The position of the part whose site a disk is in, or else 0. The slots of a volume are in this order. */
+    public int partOf(DiskId disk) {
+        for (int part = 1; part < parts.size(); part++) {
+            if (parts.get(part).isInside(disk)) {
+                return part;
+            }
+        }
+        return 0;
+    }
+
+    private Spread ruleOf(DiskId disk) {
+        return parts.isEmpty() ? this : parts.get(partOf(disk));
     }
 
     /** Counts the volumes that violate the rule of their kind, because nodes were relocated or the cluster has grown. */
@@ -59,30 +98,42 @@ public final class Spread {
 
     /** Whether a disk is in one of the sites that the members must be in. */
     public boolean isInside(DiskId disk) {
-        return domains.includes(disk);
+        return ruleOf(disk).domains.includes(disk);
     }
 
     /** Whether the rule lets a disk join the other members of a volume. */
     public boolean admits(DiskId disk, Collection<DiskId> others) {
+        if (!parts.isEmpty()) {
+            Spread rule = ruleOf(disk);
+            return rule.admits(disk, others)
+                    && others.stream().filter(rule::isInside).count()
+                            < rule.kind.scheme().width();
+        }
         return isInside(disk) && !others.contains(disk) && domains.neighbours(level, disk, others) < maxPerDomain;
     }
 
-    /** Whether the members of a volume satisfy the rule. */
+    /** Whether the members of a volume, in the order of their slots, satisfy the rule. */
     public boolean isSatisfiedBy(Collection<DiskId> members) {
-        return members.stream()
-                .allMatch(disk -> isInside(disk) && domains.neighbours(level, disk, members) <= maxPerDomain);
+        int slot = 0;
+        for (DiskId disk : members) {
+            Spread rule = at(slot++);
+            if (!rule.isInside(disk) || domains.neighbours(rule.level, disk, members) > rule.maxPerDomain) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether two disks are in one domain of the rule's level. */
     public boolean together(DiskId one, DiskId other) {
-        return domains.neighbours(level, one, List.of(other)) > 0;
+        return domains.neighbours(ruleOf(one).level, one, List.of(other)) > 0;
     }
 
     /** Scores how close a disk is to the other members of a volume. Lower is better; only the order of the scores is meaningful. */
     public long crowding(DiskId disk, Collection<DiskId> others) {
         int[] neighbours = domains.neighbours(disk, others);
         long crowding = 0;
-        for (FailureDomain each : priorities) {
+        for (FailureDomain each : ruleOf(disk).priorities) {
             crowding = crowding * LEVEL_WEIGHT + neighbours[FailureDomains.depth(each)];
         }
         return crowding;

@@ -36,7 +36,7 @@ public record UnsettledMember(VolumeId volume, int index, Member member, State s
             int spare = Exposure.of(map, volume).spare();
             for (int index = 0; index < volume.members().size(); index++) {
                 Member member = volume.members().get(index);
-                if (RepairStatus.needsRepair(map, member) || !map.answers(member.location())) {
+                if (RepairStatus.needsRepair(map, volume, index) || !map.answers(member.location())) {
                     unsettled.add(new UnsettledMember(volume.id(), index, member, state(map, member), spare));
                 }
             }

@@ -2,10 +2,14 @@ package io.coffer.common.cluster;
 
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.DiskId;
+import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.proto.metadata.ValueMessages;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * A placement group: a protection scheme and an ordered list of members.
@@ -50,6 +54,42 @@ public record Volume(
                 .flatMap(member -> Stream.concat(Stream.of(member.location()), Stream.ofNullable(member.previous())))
                 .map(Member.Location::disk)
                 .distinct();
+    }
+
+    /** The slots whose members meet a condition. */
+    public IntPredicate slots(Predicate<Member> which) {
+        return slot -> which.test(members.get(slot));
+    }
+
+    /** Whether a slot is current, or lacks only recent extents because writes do not wait for its site. */
+    public boolean isOnTrack(int slot) {
+        Member member = members.get(slot);
+        return member.isCurrent()
+                || scheme.isAsync(slot)
+                        && member.behindSinceMillis() > Member.BEHIND_AT_ANY_AGE
+                        && member.previous() == null;
+    }
+
+    /** Whether all slots are {@linkplain #isOnTrack(int) on track}, so that the volume needs no repair. */
+    public boolean isOnTrack() {
+        return IntStream.range(0, members.size()).allMatch(this::isOnTrack);
+    }
+
+    /** Whether a slot's member is expected to have an extent: it is current, or is on track and lacks only later extents. */
+    public boolean shouldHave(int slot, ExtentId extent) {
+        Member member = members.get(slot);
+        return member.isCurrent() || isOnTrack(slot) && extent.birthMillis() < member.behindSinceMillis();
+    }
+
+    /** A view in which the members that {@linkplain #shouldHave should have} an extent are current, so that readers prefer their own site. */
+    public Volume forReading(ExtentId extent) {
+        if (!(scheme instanceof PerSiteScheme)) {
+            return this;
+        }
+        List<Member> seen = IntStream.range(0, members.size())
+                .mapToObj(slot -> shouldHave(slot, extent) ? members.get(slot).behindSince(0) : members.get(slot))
+                .toList();
+        return new Volume(id, epoch, policy, scheme, state, seen);
     }
 
     public ValueMessages.Volume toMessage() {

@@ -1,11 +1,12 @@
 package io.coffer.common.cluster;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The protection that a volume provides: a scheme, the failure domains over which its members are spread, and the sites that they stay in.
  * Policies that need the same kind share its volumes. {@link Volume#policy} holds the text form, such as {@code replica-3},
- * {@code ec-8+3/rack} or {@code ec-8+3/rack@bonn,oslo}.
+ * {@code ec-8+3/rack}, {@code ec-8+3/rack@bonn,oslo} or {@code uk:3,us:2@uk,us}.
  *
  * @param across null for the widest level at which the cluster has enough domains
  */
@@ -26,7 +27,7 @@ public record VolumeKind(ProtectionScheme scheme, @Nullable FailureDomain across
      * @throws IllegalArgumentException if the text is not a kind
      */
     public static VolumeKind parse(String text) {
-        return placedAs(text, ProtectionScheme.parse(text.split("[/@]", 2)[0]));
+        return placedAs(text, ProtectionScheme.parseWithSites(text.split("[/@]", 2)[0]));
     }
 
     private static VolumeKind placedAs(String text, ProtectionScheme scheme) {
@@ -41,6 +42,20 @@ public record VolumeKind(ProtectionScheme scheme, @Nullable FailureDomain across
     /** The kind with another scheme that is placed by the same rules. */
     public VolumeKind with(ProtectionScheme other) {
         return new VolumeKind(other, across, sites);
+    }
+
+    /** The parts of a volume that are placed independently, in the order of its slots: one for each site's scheme, or else the kind itself. */
+    public List<VolumeKind> parts() {
+        return scheme instanceof PerSiteScheme(List<SiteTerm> terms)
+                ? terms.stream()
+                        .map(term -> new VolumeKind(term.scheme(), across, new Sites(List.of(term.site()))))
+                        .toList()
+                : List.of(this);
+    }
+
+    /** The position in {@link #parts} of the part that a slot belongs to. */
+    public int partOf(int slot) {
+        return scheme instanceof PerSiteScheme each ? each.termOf(slot) : 0;
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.coffer.common.cluster;
 
 import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 /**
  * Decides from the cluster map whether a volume is beyond repair. Only disks that an operator has declared lost count as lost: every other disk
@@ -15,26 +17,15 @@ public final class VolumeLoss {
             return false;
         }
         ProtectionScheme scheme = volume.scheme();
-        int left = 0;
-        int complete = 0;
-        int behind = 0;
-        for (Member member : volume.members()) {
-            boolean hasPrevious = member.previous() != null && !map.isAbandoned(member.previous());
-            if (!hasPrevious && map.isAbandoned(member.location())) {
-                continue;
-            }
-            left++;
-            if (hasPrevious || member.isCurrent() || !map.answers(member.location())) {
-                complete++;
-            } else if (!member.isBehindFromTheStart()) {
-                behind++;
-            }
-        }
+        Predicate<Member> hasPrevious = member -> member.previous() != null && !map.isAbandoned(member.previous());
+        IntPredicate left = volume.slots(hasPrevious.or(member -> !map.isAbandoned(member.location())));
         // Repair continues with any remaining copy, but a code stalls at the first extent that has too few chunks.
         if (scheme.readQuorum() == 1) {
-            return left == 0;
+            return !scheme.isReadQuorum(left);
         }
-        return complete + Math.max(0, behind - (scheme.width() - scheme.writeQuorum())) < scheme.readQuorum();
+        IntPredicate complete = volume.slots(hasPrevious.or(Member::isCurrent).or(member -> !map.answers(member.location())));
+        IntPredicate intact = volume.slots(member -> !member.isBehindFromTheStart());
+        return !scheme.isAlwaysReadable(left.and(complete), left.and(intact));
     }
 
     /** The disks of a volume that an operator has declared lost. */

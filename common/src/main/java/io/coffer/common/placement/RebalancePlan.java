@@ -72,7 +72,7 @@ public final class RebalancePlan {
         for (Volume volume : map.volumes().values()) {
             for (Member member : volume.members()) {
                 Member.Location previous = member.previous();
-                if (previous != null && !RepairStatus.needsRepair(map, member)) {
+                if (previous != null && RepairStatus.isRebalancing(map, member)) {
                     Traffic one = new Traffic(1, sizes.lacking(volume, member));
                     arriving.merge(member.disk(), one, Traffic::plus);
                     leaving.merge(previous.disk(), one, Traffic::plus);

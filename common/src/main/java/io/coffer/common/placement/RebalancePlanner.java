@@ -69,7 +69,7 @@ public final class RebalancePlanner {
         for (Volume volume : new TreeMap<>(map.volumes()).values()) {
             choice.count(volume.members());
             if (usable.keySet().containsAll(volume.disks())
-                    && volume.members().stream().noneMatch(member -> RepairStatus.needsRepair(map, member))) {
+                    && RepairStatus.isHealthy(map, volume)) {
                 PlannedVolume planned = new PlannedVolume(volume, choice, room.memberBytes(volume));
                 volumes.add(planned);
                 planned.disks.forEach(disk -> onDisk.computeIfAbsent(disk, _ -> new ArrayList<>()).add(planned));
@@ -154,7 +154,7 @@ public final class RebalancePlanner {
         }
         List<DiskId> others = new ArrayList<>(volume.disks);
         others.remove(index);
-        if (!volume.spread.admits(target, others)) {
+        if (!volume.spread.at(index).admits(target, others)) {
             return Optional.empty();
         }
         double needed = gap / (1.0 / fill.totalBytes(source) + 1.0 / fill.totalBytes(target));

@@ -56,7 +56,7 @@ final class Respreading {
     }
 
     private Optional<Disk> better(PlannedVolume volume, int index) {
-        Spread spread = volume.spread;
+        Spread spread = volume.spread.at(index);
         List<DiskId> disks = volume.disks;
         List<DiskId> others = new ArrayList<>(disks);
         DiskId leaving = others.remove(index);

@@ -139,7 +139,7 @@ public final class VolumePlan {
     }
 
     private boolean isCoded() {
-        return kind.scheme() instanceof ProtectionScheme.ErasureCoded;
+        return kind.scheme().layout() instanceof ProtectionScheme.ErasureCoded;
     }
 
     /** A disk that comes late gets only half its share of coded volumes, as each of them adds a member to many other disks. */
@@ -164,7 +164,9 @@ public final class VolumePlan {
             members.add(new Member(disk.get().node(), disk.get().id()));
         }
         // Writers rotate over the volumes by their first members.
-        members.sort(Comparator.comparingInt(member -> firsts.getOrDefault(member.disk(), 0)));
+        members.sort(
+                Comparator.<Member>comparingInt(member -> choice.spread(kind).partOf(member.disk()))
+                        .thenComparingInt(member -> firsts.getOrDefault(member.disk(), 0)));
         return Optional.of(new Volume(UNNUMBERED, 1, kind.toString(), kind.scheme(), Volume.State.OPEN, members));
     }
 }

@@ -7,6 +7,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** A replica location that may have a volume's chunks of one slot: the slot's member, or its previous disk. */
@@ -30,6 +31,24 @@ public record ChunkSource(int index, Member.Location location) {
         }
         sources.addAll(previous);
         return sources;
+    }
+
+    /** Lists the same sources with those in the member's own site first. */
+    public static List<ChunkSource> nearestFirst(ClusterMap map, Volume volume, int index) {
+        List<ChunkSource> sources = of(volume, index);
+        sources.sort(Comparator.comparing(source -> !source.isNear(map, volume, index)));
+        return sources;
+    }
+
+    /** Whether it is in the same site as the member of a slot. */
+    public boolean isNear(ClusterMap map, Volume volume, int slot) {
+        return map.site(location.node())
+                .equals(map.site(volume.members().get(slot).node()));
+    }
+
+    /** Whether it is a member that {@linkplain Volume#shouldHave should have} an extent. */
+    public boolean shouldHave(Volume volume, ExtentId extent) {
+        return volume.members().get(index).location().equals(location) && volume.shouldHave(index, extent);
     }
 
     /** Whether the map shows that its node is up and its disk has not failed. */

@@ -5,6 +5,7 @@ import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -105,17 +106,15 @@ public final class Completeness {
                 && map.countCurrent(volume) < volume.scheme().readQuorum();
     }
 
-    /** Whether every write quorum of a scheme includes at least one of any set of this many slots. */
-    public static boolean coversEveryQuorum(ProtectionScheme scheme, long slots) {
-        return slots > scheme.width() - scheme.writeQuorum();
+    /** Whether every write quorum of a scheme includes at least one of some slots. */
+    public static boolean coversEveryQuorum(ProtectionScheme scheme, IntPredicate slots) {
+        return !scheme.isWriteQuorum(slots.negate());
     }
 
     /** Whether every write quorum includes a slot that has all its acknowledged chunks on the available sources. */
     public static boolean coversEveryQuorum(Volume volume, Predicate<ChunkSource> available) {
-        long intact = IntStream.range(0, volume.members().size())
-                .filter(slot -> isIntact(volume.members().get(slot), slot, available))
-                .count();
-        return coversEveryQuorum(volume.scheme(), intact);
+        return coversEveryQuorum(
+                volume.scheme(), slot -> isIntact(volume.members().get(slot), slot, available));
     }
 
     /** The member's own disk counts in addition to the others. */

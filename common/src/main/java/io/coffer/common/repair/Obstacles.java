@@ -2,7 +2,6 @@ package io.coffer.common.repair;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.Exposure;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
@@ -15,6 +14,7 @@ import io.coffer.common.id.VolumeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -89,10 +89,10 @@ final class Obstacles {
         List<Member> left = volume.members().stream()
                 .filter(member -> !map.isGone(member.location()))
                 .toList();
-        long withChunks = left.stream().filter(member -> hasChunks(map, member)).count();
+        IntPredicate withChunks = volume.slots(member -> left.contains(member) && hasChunks(map, member));
         if (left.stream().anyMatch(Member::isCurrent)
                 || Completeness.coversEveryQuorum(volume, source -> !map.isGone(source.location()))
-                || withChunks < volume.scheme().readQuorum()) {
+                || !volume.scheme().isReadQuorum(withChunks)) {
             return Stream.empty();
         }
         return volume.members().stream()
@@ -136,10 +136,9 @@ final class Obstacles {
     }
 
     private static boolean takesCodes(ClusterMap map, Volume volume) {
-        int writeSpare = volume.scheme().writeQuorum() - volume.scheme().readQuorum();
-        return volume.scheme() instanceof ProtectionScheme.ErasureCoded
+        return volume.scheme().layout() instanceof ProtectionScheme.ErasureCoded
                 && volume.state() == Volume.State.OPEN
-                && Exposure.of(map, volume).spare() >= writeSpare;
+                && volume.scheme().isWriteQuorum(RepairStatus.readableSlots(map, volume));
     }
 
     /**

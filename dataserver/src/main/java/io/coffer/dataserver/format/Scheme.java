@@ -1,5 +1,6 @@
 package io.coffer.dataserver.format;
 
+import io.coffer.common.cluster.PerSiteScheme;
 import io.coffer.common.cluster.ProtectionScheme;
 
 /** How a protection scheme is written: a kind and two numbers. */
@@ -11,6 +12,7 @@ public record Scheme(int kind, int k, int m) {
         return switch (scheme) {
             case ProtectionScheme.Replicated replicated -> new Scheme(REPLICATED, replicated.copies(), 0);
             case ProtectionScheme.ErasureCoded coded -> new Scheme(ERASURE_CODED, coded.data(), coded.parity());
+            case PerSiteScheme each -> of(each.layout());
         };
     }
 

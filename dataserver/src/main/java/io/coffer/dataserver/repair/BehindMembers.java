@@ -44,7 +44,8 @@ final class BehindMembers {
     /** Identifies a member by its volume and index. */
     record Slot(VolumeId volume, int index) {}
 
-    private record Candidate(Slot slot, DiskId disk, boolean move, int spare, boolean fromTheStart) {}
+    /** @param lagSince the start of an asynchronous member's backlog; 0 for a member that needs repair */
+    private record Candidate(Slot slot, DiskId disk, boolean move, int spare, boolean fromTheStart, long lagSince) {}
 
     /** @param atATime the number of workers */
     BehindMembers(NodeId node, Ticker ticker, int atATime) {
@@ -75,6 +76,7 @@ final class BehindMembers {
                 .min(Comparator.comparing(Candidate::move)
                         .thenComparingInt(Candidate::spare)
                         .thenComparing(Candidate::fromTheStart)
+                        .thenComparingLong(Candidate::lagSince)
                         .thenComparing(
                                 candidate -> takenOn(candidate.disk()).findAny().isPresent())
                         .thenComparing(candidate -> candidate.slot().volume())
@@ -133,17 +135,18 @@ final class BehindMembers {
     }
 
     private List<Candidate> candidates(ClusterMap map, Volume volume) {
-        int liveCurrent = (int) volume.members().stream()
-                .filter(member -> member.isCurrent() && map.answers(member.location()))
-                .count();
+        int spare = volume.scheme()
+                .spare(slot -> volume.isOnTrack(slot)
+                        && map.answers(volume.members().get(slot).location()));
         return IntStream.range(0, volume.members().size())
                 .filter(index -> isOwnAndBehind(volume.members().get(index)))
                 .mapToObj(index -> new Candidate(
                         new Slot(volume.id(), index),
                         volume.members().get(index).disk(),
                         RepairBudget.onlyMoves(map, volume),
-                        liveCurrent - volume.scheme().readQuorum(),
-                        volume.members().get(index).isBehindFromTheStart()))
+                        spare,
+                        volume.members().get(index).isBehindFromTheStart(),
+                        volume.isOnTrack(index) ? volume.members().get(index).behindSinceMillis() : 0))
                 .toList();
     }
 

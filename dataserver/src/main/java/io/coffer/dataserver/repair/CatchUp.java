@@ -71,9 +71,16 @@ final class CatchUp implements RepairStep {
             if (!changed) {
                 LOG.warn("catching up was refused: {}", e.getMessage());
             }
-            end(changed ? Duration.ZERO : RETRY);
+            // Every write refuses the result of an asynchronous member, which would then be compared without a pause.
+            end(!changed ? RETRY : isAsync() ? IDLE : Duration.ZERO);
             return changed ? Duration.ZERO : IDLE;
         }
+    }
+
+    private boolean isAsync() {
+        return comparison != null
+                && slot != null
+                && comparison.volume().scheme().isAsync(slot.index());
     }
 
     private @Nullable Comparison begin() throws MetadataUnavailableException, RefusedException, InterruptedException {
@@ -173,7 +180,7 @@ final class CatchUp implements RepairStep {
                 .tell(new MemberCaughtUp(
                         volume.id(), now.index(), volume.epoch(), done.marks(), sequence, done.sourceSetbacks()));
         // After a restart every member is compared, and nearly all of them lack nothing.
-        LOG.atLevel(now.copiedBytes() > 0 ? Level.INFO : Level.DEBUG)
+        LOG.atLevel(now.copiedBytes() > 0 && !volume.isOnTrack(now.index()) ? Level.INFO : Level.DEBUG)
                 .log(
                         "member {} of volume {} has everything, {} bytes of it copied now",
                         now.index(),

@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Rebuilds a chunk of an erasure-coded volume on this node. It copies the chunk from the slot's previous disk if that answers, and otherwise
- * decodes it piece by piece from the chunks of other slots. Calls block. Thread-safe.
+ * decodes it piece by piece from the chunks of other slots. If each site has the code and the own site has too few chunks, it copies the
+ * same chunk from another site. Calls block. Thread-safe.
  *
  * <p>An extent with too few chunks is not always a loss: failed writes and deletions in progress leave such remnants. Only answers of fenced
  * sources prove that. While a source is merely away or busy, the proof must come from a current member.
@@ -72,13 +73,13 @@ final class ChunkRebuilder {
         private final ExtentId extent;
         private final ChunkDescriptor chunk;
 
-        /** Ordered by preference: sources that answer, then current members. */
+        /** Ordered by preference: sources that answer, then members that should have the extent, then those in the own site. */
         private final List<ChunkSource> sources;
 
         Job(ClusterMap map, Volume volume, int index, ExtentId extent, long extentLength) {
             this.map = map;
             this.volume = volume;
-            this.scheme = (ProtectionScheme.ErasureCoded) volume.scheme();
+            this.scheme = (ProtectionScheme.ErasureCoded) volume.scheme().layout();
             this.index = index;
             this.extent = extent;
             this.chunk = new ChunkDescriptor(
@@ -89,8 +90,33 @@ final class ChunkRebuilder {
             this.sources = new ArrayList<>(ChunkSource.of(volume, index));
             // Each extent starts at a different source, so that all members share the reads.
             Collections.rotate(sources, Math.floorMod(extent.low(), sources.size()));
-            sources.sort(Comparator.comparingInt(
-                    source -> (source.isLive(map) ? 0 : 2) + (source.isCurrent(volume) ? 0 : 1)));
+            sources.sort(Comparator.comparingInt(source -> (source.isLive(map) ? 0 : 4)
+                    + (source.shouldHave(volume, extent) ? 0 : 2)
+                    + (isNear(source) ? 0 : 1)));
+        }
+
+        private boolean isNear(ChunkSource source) {
+            return source.isNear(map, volume, index);
+        }
+
+        private int piece(ChunkSource source) {
+            return volume.scheme().piece(source.index());
+        }
+
+        private boolean isPromising(ChunkSource source) {
+            return source.isLive(map) && source.shouldHave(volume, extent);
+        }
+
+        /** Whether a source with the same chunk is asked before the chunk is decoded. Decoding is better only if it spares the link between sites. */
+        private boolean isCopiedFirst(ChunkSource twin) {
+            if (twin.index() == index) {
+                return twin.isLive(map);
+            }
+            return isPromising(twin)
+                    && sources.stream()
+                                    .filter(source -> isNear(source) && isPromising(source))
+                                    .count()
+                            < scheme.data();
         }
 
         Set<ChunkSource> fence() {
@@ -110,7 +136,7 @@ final class ChunkRebuilder {
         private final class Attempt {
             private final List<ChunkSource> untried = new ArrayList<>(sources);
 
-            /** The sources in use, from distinct slots. Each has delivered the last piece that it was asked for. */
+            /** The sources in use, with distinct pieces. Each has delivered the last piece that it was asked for. */
             private final List<ChunkSource> delivering = new ArrayList<>();
 
             /** These could not read the current piece. They are the last resort for later ones. */
@@ -123,24 +149,39 @@ final class ChunkRebuilder {
             private boolean awaited;
 
             ChunkCopier.Outcome run() throws ChunkException {
-                Optional<ChunkSource> previous = sources.stream()
-                        .filter(source -> source.index() == index)
-                        .findFirst();
-                previous.ifPresent(untried::remove);
-                boolean copyFirst = previous.isPresent() && previous.get().isLive(map);
-                ChunkCopier.Outcome outcome = copyFirst ? copy(previous.get()) : compute();
-                if (outcome.result() == ChunkCopier.Result.COPIED || previous.isEmpty()) {
-                    return outcome;
-                }
-                return copyFirst ? compute() : copy(previous.get());
+                List<ChunkSource> twins = sources.stream()
+                        .filter(source -> piece(source) == volume.scheme().piece(index))
+                        .sorted(Comparator.comparing(source -> !isNear(source)))
+                        .toList();
+                untried.removeAll(twins);
+                Optional<ChunkCopier.Outcome> copied =
+                        copyAny(twins.stream().filter(Job.this::isCopiedFirst).toList());
+                ChunkCopier.Outcome outcome = copied.isPresent() ? copied.get() : compute();
+                return outcome.result() == ChunkCopier.Result.COPIED
+                        ? outcome
+                        : copyAny(twins.stream()
+                                        .filter(twin -> !isCopiedFirst(twin))
+                                        .toList())
+                                .orElse(outcome);
             }
 
-            private ChunkCopier.Outcome copy(ChunkSource previous) throws ChunkException {
-                ChunkCopier.Outcome outcome = copier.copy(volume, previous, index, chunk);
+            /** Copies the chunk from the first of these sources that delivers it; empty if none does. */
+            private Optional<ChunkCopier.Outcome> copyAny(List<ChunkSource> twins) throws ChunkException {
+                for (ChunkSource twin : twins) {
+                    ChunkCopier.Outcome outcome = copy(twin);
+                    if (outcome.result() == ChunkCopier.Result.COPIED) {
+                        return Optional.of(outcome);
+                    }
+                }
+                return Optional.empty();
+            }
+
+            private ChunkCopier.Outcome copy(ChunkSource twin) throws ChunkException {
+                ChunkCopier.Outcome outcome = copier.copy(volume, twin, index, chunk);
                 if (outcome.result() == ChunkCopier.Result.ABSENT) {
-                    lacking.add(previous);
+                    lacking.add(twin);
                 } else if (outcome.result() == ChunkCopier.Result.UNREADABLE) {
-                    noteUnreadable(previous, outcome.damaged());
+                    noteUnreadable(twin, outcome.damaged());
                 }
                 return outcome;
             }
@@ -175,22 +216,22 @@ final class ChunkRebuilder {
                         delivering.remove(i);
                     }
                 }
-                int[] indexes = delivering.stream().mapToInt(ChunkSource::index).toArray();
+                int[] indexes = delivering.stream().mapToInt(Job.this::piece).toArray();
                 boolean isLast = offset + buffers[0].remaining() == chunk.length();
                 if (isLast && !agreesWithWitness(indexes, cells, offset, buffers)) {
                     return false;
                 }
-                ErasureCode.of(scheme).rebuild(indexes, cells, index, buffers[0]);
+                ErasureCode.of(scheme).rebuild(indexes, cells, volume.scheme().piece(index), buffers[0]);
                 return true;
             }
 
             /** Verifies the sources: decodes the last piece of a further chunk, which includes the padding, and compares it with the stored one. */
             private boolean agreesWithWitness(int[] indexes, ByteBuffer[] cells, long offset, ByteBuffer[] buffers) {
-                Optional<ChunkSource> witness = nextSlot(source -> source.isLive(map) && source.isCurrent(volume));
+                Optional<ChunkSource> witness = nextSlot(Job.this::isPromising);
                 if (witness.isEmpty() || !read(witness.get(), offset, buffers[1])) {
                     return true;
                 }
-                ErasureCode.of(scheme).rebuild(indexes, cells, witness.get().index(), buffers[0]);
+                ErasureCode.of(scheme).rebuild(indexes, cells, piece(witness.get()), buffers[0]);
                 if (buffers[0].equals(buffers[1])) {
                     return true;
                 }
@@ -205,7 +246,7 @@ final class ChunkRebuilder {
             private Optional<ChunkSource> nextSlot(Predicate<ChunkSource> wanted) {
                 Optional<ChunkSource> next = untried.stream()
                         .filter(wanted)
-                        .filter(source -> delivering.stream().noneMatch(other -> other.index() == source.index()))
+                        .filter(source -> delivering.stream().noneMatch(other -> piece(other) == piece(source)))
                         .findFirst();
                 next.ifPresent(untried::remove);
                 return next;

@@ -5,7 +5,6 @@ import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.metadata.MetadataUnavailableException;
@@ -59,7 +58,7 @@ final class ChunkRepair {
             if (!damaged && context.copier().isHere(now)) {
                 return Result.NOT_MISSING;
             }
-            return volume.scheme() instanceof ProtectionScheme.Replicated
+            return volume.scheme().layout() instanceof ProtectionScheme.Replicated
                     ? copy(volume, now, grant)
                     : rebuild(volume, now, grant);
         } catch (ChunkException e) {
@@ -76,7 +75,7 @@ final class ChunkRepair {
      * disk. Only one member of a volume does this at a time, because each needs the others as sources.
      */
     private void fallBehind(Volume volume, ChunkAddress chunk) {
-        if (volume.scheme().losses() == 0 || !volume.members().stream().allMatch(Member::isCurrent)) {
+        if (volume.scheme().losses() == 0 || !volume.isOnTrack()) {
             return;
         }
         MissedWrite missed = new MissedWrite(
@@ -119,8 +118,8 @@ final class ChunkRepair {
     }
 
     /** An only copy is its own source: it is rewritten if it turns out to be readable, and otherwise stays queued until it is deleted. */
-    private static List<ChunkSource> copies(Volume volume, int index) {
-        List<ChunkSource> others = ChunkSource.of(volume, index);
+    private List<ChunkSource> copies(Volume volume, int index) {
+        List<ChunkSource> others = ChunkSource.nearestFirst(context.maps().get(), volume, index);
         return others.isEmpty()
                 ? List.of(new ChunkSource(index, volume.members().get(index).location()))
                 : others;
@@ -129,7 +128,7 @@ final class ChunkRepair {
     /** The extent's length is taken from any other of its chunks. */
     private Result rebuild(Volume volume, ChunkAddress chunk, RepairBudget.Grant grant) throws ChunkException {
         boolean unreadable = false;
-        for (ChunkSource source : ChunkSource.of(volume, chunk.index())) {
+        for (ChunkSource source : ChunkSource.nearestFirst(context.maps().get(), volume, chunk.index())) {
             Optional<ChunkDescriptor> found = Optional.empty();
             try {
                 found = context.copier().find(volume, source, chunk.extent());

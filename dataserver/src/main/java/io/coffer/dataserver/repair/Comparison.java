@@ -19,10 +19,10 @@ import io.coffer.common.metadata.cluster.SlotSetbacks;
 import io.coffer.common.repair.ChunkSource;
 import io.coffer.common.repair.Completeness;
 import io.coffer.dataserver.chunk.OwnChunks;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -105,12 +105,12 @@ final class Comparison {
         this.setbacks = start.setbacks();
         this.index = index;
         this.member = volume.members().get(index);
-        this.sources = new ArrayList<>(ChunkSource.of(volume, index));
+        this.sources = ChunkSource.nearestFirst(map, volume, index);
         sources.sort(Comparator.comparingInt(this::rank));
         this.copies = new Pipeline<>(context.copyThreads(), COPIES_AT_A_TIME, this::ended);
     }
 
-    /** Orders current members first, and within each group those whose node is up. */
+    /** Orders current members first, and within each group those whose node is up. Sources of equal rank stay in the order of their distance. */
     private int rank(ChunkSource source) {
         return (isCurrent(source) ? 0 : 2) + (isUp(source) ? 0 : 1);
     }
@@ -334,8 +334,15 @@ final class Comparison {
 
     /** Runs on a copy thread, and therefore changes no field. */
     private ChunkCopier.Outcome copy(ChunkSource listed, ChunkDescriptor chunk) throws ChunkException {
-        if (volume.scheme() instanceof ProtectionScheme.ErasureCoded) {
+        if (volume.scheme().layout() instanceof ProtectionScheme.ErasureCoded) {
             return rebuilder.rebuild(map, volume, index, chunk.address().extent(), chunk.extentLength());
+        }
+        Optional<ChunkSource> nearer = nearer(listed, chunk.address().extent());
+        if (nearer.isPresent()) {
+            ChunkCopier.Outcome nearby = copier.copy(volume, nearer.get(), index, chunk);
+            if (nearby.result() == ChunkCopier.Result.COPIED) {
+                return nearby;
+            }
         }
         ChunkCopier.Outcome outcome = copier.copy(volume, listed, index, chunk);
         boolean awaited = false;
@@ -353,6 +360,16 @@ final class Comparison {
                 ? ChunkCopier.Outcome.ofUnreadable(
                         volume, index, lacking(chunk.address().extent()), awaited)
                 : outcome;
+    }
+
+    /** Finds a copy in the own site of an extent that another site has listed. In an asynchronous site, no member may be current. */
+    private Optional<ChunkSource> nearer(ChunkSource listed, ExtentId extent) {
+        return listed.isNear(map, volume, index)
+                ? Optional.empty()
+                : sources.stream()
+                        .filter(source -> source.isNear(map, volume, index) && source.isLive(map))
+                        .filter(source -> source.index() == index || source.shouldHave(volume, extent))
+                        .findFirst();
     }
 
     private Set<ChunkSource> lacking(ExtentId extent) {

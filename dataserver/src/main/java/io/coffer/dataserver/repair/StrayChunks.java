@@ -223,7 +223,7 @@ public final class StrayChunks implements RepairStep {
 
     private static boolean isAllCurrent(ClusterMap map, VolumeId id) {
         Volume volume = map.volumes().get(id);
-        return volume != null && volume.members().stream().allMatch(Member::isCurrent);
+        return volume != null && volume.isOnTrack();
     }
 
     private void sweep(ClusterMap map, VolumeOnDisk volumeOnDisk) throws ChunkException {

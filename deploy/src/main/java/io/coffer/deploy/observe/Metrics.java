@@ -46,7 +46,11 @@ public final class Metrics implements AutoCloseable {
 
     /** Exports the health of volumes and nodes. This is for the processes that store the cluster map. */
     public void observeCluster(Supplier<ClusterMap> map) {
-        exported.onScrape(now -> ClusterMetrics.health(map.get(), now));
+        exported.onScrape(now -> {
+            ClusterMap current = map.get();
+            ClusterMetrics.health(current, now);
+            ClusterMetrics.backlog(current, System.currentTimeMillis(), now);
+        });
     }
 
     public void observe(String name, HttpServer server) {

@@ -5,13 +5,17 @@ import io.coffer.common.cluster.Exposure;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.PerSiteScheme;
+import io.coffer.common.cluster.SiteBacklog;
+import io.coffer.common.cluster.SiteTerm;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
-import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -78,14 +82,14 @@ final class Invariants {
 
     /** A member may lack a chunk only if the map says that it may, or if its disk has suffered something that nobody can know of yet. */
     private void check(Ledger.Extent extent, Volume volume) {
-        int slots = 0;
+        BitSet slots = new BitSet();
         for (int index = 0; index < volume.members().size(); index++) {
             Member member = volume.members().get(index);
             if (isIntact(member.location(), extent, index)) {
-                slots++;
+                slots.set(index);
                 continue;
             }
-            slots += isIntact(member.previous(), extent, index) ? 1 : 0;
+            slots.set(index, isIntact(member.previous(), extent, index));
             SimulatedChunks.Content disk = cluster.content(member.location());
             if (disk != null && disk.refused.contains(extent.key(index))) {
                 throw failure(
@@ -99,50 +103,66 @@ final class Invariants {
                         index, extent.slice().extent(), describe(volume));
             }
         }
-        if (slots < volume.scheme().readQuorum()) {
+        if (pieces(volume, slots) < volume.scheme().readQuorum()) {
             throw failure(
-                    "only %d chunks are left of extent %s in %s",
+                    "only the chunks %s are left of extent %s in %s",
                     slots, extent.slice().extent(), describe(volume));
         }
     }
 
+    /** Counts the different chunks among some slots. Each site repeats the chunks of a code. */
+    private static long pieces(Volume volume, BitSet slots) {
+        return slots.stream()
+                .map(slot -> slot % volume.scheme().layout().width())
+                .distinct()
+                .count();
+    }
+
     /** An extent survives at least as many further losses as the status says of its volume, even while members move. */
     private void checkExposure(Ledger.Extent extent, Volume volume, int spare) {
-        int slots = 0;
+        BitSet slots = new BitSet();
         for (int index = 0; index < volume.members().size(); index++) {
             Member member = volume.members().get(index);
             Member.Location previous = member.previous();
             SimulatedChunks.Key key = extent.key(index);
-            slots += seemsToHave(member.location(), key) || previous != null && seemsToHave(previous, key) ? 1 : 0;
+            slots.set(index, seemsToHave(member.location(), key) || previous != null && seemsToHave(previous, key));
         }
-        if (slots - spare < volume.scheme().readQuorum()) {
+        if (volume.scheme().spare(slots::get) < spare) {
             throw failure(
-                    "the status says that %d more members may be lost, and extent %s has only %d chunks: %s",
+                    "the status says that %d more members may be lost, and extent %s has only the chunks %s: %s",
                     spare, extent.slice().extent(), slots, describe(volume));
         }
     }
 
     /** While the status says healthy, an extent survives the loss of as many disks as its policy tolerates, whichever they are. */
     private void checkFullProtection(Ledger.Extent extent, Volume volume) {
-        Set<DiskId> holders = new HashSet<>();
+        BitSet holders = new BitSet();
         for (int index = 0; index < volume.members().size(); index++) {
             Member member = volume.members().get(index);
-            if (seemsToHave(member.location(), extent.key(index))
-                    && !isKnownDamaged(member.location(), extent.key(index))) {
-                holders.add(member.disk());
-            } else if (member.previous() != null
-                    && seemsToHave(member.previous(), extent.key(index))
-                    && !isKnownDamaged(member.previous(), extent.key(index))) {
-                holders.add(member.previous().disk());
+            // The status shows the backlog of an asynchronous site separately.
+            boolean isBacklog = volume.scheme().isAsync(index) && isInBacklog(volume, index, extent);
+            SimulatedChunks.Key key = extent.key(index);
+            if (isBacklog
+                    || Stream.concat(Stream.of(member.location()), Stream.ofNullable(member.previous()))
+                            .anyMatch(place -> seemsToHave(place, key) && !isKnownDamaged(place, key))) {
+                holders.set(index);
             }
         }
         int losses =
                 cluster.policy.kindFor(extent.slice().extentLength()).scheme().losses();
-        if (holders.size() - losses < volume.scheme().readQuorum()) {
+        if (volume.scheme().spare(holders::get) < losses) {
             throw failure(
                     "the status says healthy, and extent %s does not survive the loss of %d disks: %s",
                     extent.slice().extent(), losses, describe(volume));
         }
+    }
+
+    private boolean isInBacklog(Volume volume, int index, Ledger.Extent extent) {
+        String site = cluster.node(volume.members().get(index).node()).site();
+        return SiteBacklog.of(cluster.metadata.map()).stream()
+                .anyMatch(backlog -> backlog.site().equals(site)
+                        && backlog.volumes() > 0
+                        && backlog.sinceMillis() <= extent.slice().extent().birthMillis());
     }
 
     /** Whether a place has a chunk, or has lost it in a way that the cluster map cannot show yet. */
@@ -162,7 +182,10 @@ final class Invariants {
         for (Ledger.Extent extent : cluster.ledger.extents(key)) {
             Volume volume = cluster.metadata.map().volumes().get(extent.slice().volume());
             for (int index = 0; index < volume.members().size(); index++) {
-                if (!seemsToHave(volume.members().get(index).location(), extent.key(index))) {
+                Member member = volume.members().get(index);
+                boolean mayLag = volume.scheme().isAsync(index)
+                        && !cluster.metadata.map().isNearlyFull(member.disk());
+                if (!mayLag && !seemsToHave(member.location(), extent.key(index))) {
                     throw failure(
                             "%s was written without member %d during a shortage: %s", key, index, describe(volume));
                 }
@@ -187,6 +210,17 @@ final class Invariants {
     }
 
     private void checkPlacement(Volume volume) {
+        if (volume.scheme() instanceof PerSiteScheme(List<SiteTerm> terms)) {
+            List<String> wanted = terms.stream()
+                    .flatMap(term -> Collections.nCopies(term.scheme().width(), term.site()).stream())
+                    .toList();
+            if (!volume.members().stream()
+                    .map(member -> cluster.node(member.node()).site())
+                    .toList()
+                    .equals(wanted)) {
+                throw failure("the members are not in the sites %s: %s", wanted, volume);
+            }
+        }
         if (sawNodeGivenUp && VolumeKind.of(volume).across() == null) {
             return;
         }
@@ -206,13 +240,14 @@ final class Invariants {
         };
         for (Ledger.Extent extent : cluster.ledger.extents(key)) {
             Volume volume = cluster.metadata.map().volumes().get(extent.slice().volume());
-            long slots = IntStream.range(0, volume.members().size())
+            BitSet slots = new BitSet();
+            IntStream.range(0, volume.members().size())
                     .filter(index -> Stream.of(
                                     volume.members().get(index).location(),
                                     volume.members().get(index).previous())
                             .anyMatch(location -> isReached.test(location) && isIntact(location, extent, index)))
-                    .count();
-            if (slots < volume.scheme().readQuorum()) {
+                    .forEach(slots::set);
+            if (pieces(volume, slots) < volume.scheme().readQuorum()) {
                 return false;
             }
         }
@@ -268,10 +303,7 @@ final class Invariants {
         return cluster.metadata.map().volumes().values().stream()
                 .anyMatch(volume -> volume.members().stream()
                                 .noneMatch(member -> member.isCurrent() && cluster.content(member.location()) != null)
-                        && volume.members().stream()
-                                        .filter(this::mayHaveLostChunks)
-                                        .count()
-                                >= volume.scheme().writeQuorum()
+                        && volume.scheme().isWriteQuorum(volume.slots(this::mayHaveLostChunks))
                         && volume.members().stream().anyMatch(this::namesLostDisk));
     }
 

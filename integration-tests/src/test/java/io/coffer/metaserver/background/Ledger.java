@@ -227,7 +227,7 @@ final class Ledger implements Interceptor {
 
     /** Lays an extent out as the format says, without the gateway's encoder. */
     private static List<byte[]> chunks(byte[] bytes, ProtectionScheme scheme) {
-        if (!(scheme instanceof ProtectionScheme.ErasureCoded coded)) {
+        if (!(scheme.layout() instanceof ProtectionScheme.ErasureCoded coded)) {
             return Collections.nCopies(scheme.width(), bytes);
         }
         int length = Math.ceilDiv(bytes.length, coded.data());
@@ -242,6 +242,8 @@ final class Ledger implements Interceptor {
         ByteBuffer[] cells = chunks.stream().map(ByteBuffer::wrap).toArray(ByteBuffer[]::new);
         ErasureCode.of(coded)
                 .encode(Arrays.copyOf(cells, coded.data()), Arrays.copyOfRange(cells, coded.data(), coded.width()));
-        return chunks;
+        return Collections.nCopies(scheme.width() / coded.width(), chunks).stream()
+                .flatMap(List::stream)
+                .toList();
     }
 }

@@ -3,6 +3,7 @@ package io.coffer.metaserver.background;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -36,11 +37,29 @@ final class Losses {
     /** A node is gone with all its disks, and an empty one joins its rack. */
     void loseNode(SimulatedNode node) {
         if (admit(node.disks, Tally.Seen.NODE_LOST)) {
-            node.kill();
-            node.gone = true;
-            node.disks.clear();
-            cluster.join(node.rack());
+            replace(node);
         }
+    }
+
+    /** A site is gone with all its nodes, and empty ones join its racks. Returns whether the policy tolerates that now. */
+    boolean loseSite(String site) {
+        List<SimulatedNode> nodes = cluster.nodes.stream()
+                .filter(node -> !node.gone && node.site().equals(site))
+                .toList();
+        boolean admitted =
+                admit(nodes.stream().flatMap(node -> node.disks.stream()).toList(), Tally.Seen.SITE_LOST);
+        if (admitted) {
+            nodes.forEach(this::replace);
+        }
+        return admitted;
+    }
+
+    /** Destroys a node whatever the policy tolerates, and lets an empty one join its rack. */
+    void replace(SimulatedNode node) {
+        node.kill();
+        node.gone = true;
+        node.disks.clear();
+        cluster.join(node.rack());
     }
 
     void takeImage(SimulatedNode node) {
@@ -81,8 +100,11 @@ final class Losses {
     }
 
     /** After a restart of the survivors, too, enough must be left to meet every write quorum. Otherwise none of them ever counts as current. */
-    private static int bearable(ProtectionScheme scheme) {
-        return Math.min(scheme.losses(), scheme.writeQuorum() - 1);
+    private static boolean isBearable(ProtectionScheme scheme, BitSet slots, int formerDisks) {
+        return scheme.spare(slot -> !slots.get(slot)) >= formerDisks
+                && (formerDisks == 0
+                        ? !scheme.isWriteQuorum(slots::get)
+                        : slots.cardinality() + formerDisks < scheme.writeQuorum());
     }
 
     private boolean admit(List<SimulatedChunks.Content> victims, Tally.Seen what) {
@@ -92,24 +114,26 @@ final class Losses {
         boolean isSecond = false;
         for (Volume volume : cluster.metadata.map().volumes().values()) {
             int hit = 0;
-            int impaired = 0;
+            BitSet impaired = new BitSet();
+            int impairedFormerly = 0;
             boolean isRebuilding = false;
-            for (Member member : volume.members()) {
+            for (int slot = 0; slot < volume.members().size(); slot++) {
+                Member member = volume.members().get(slot);
                 SimulatedChunks.Content disk = cluster.content(member.location());
                 SimulatedChunks.Content before = member.previous() == null ? null : cluster.content(member.previous());
                 boolean isVictim = disk != null && victims.contains(disk) || before != null && victims.contains(before);
                 hit += isVictim ? 1 : 0;
-                impaired += isVictim || !member.isCurrent() || disk == null || disk.hasSuffered(volume.id()) ? 1 : 0;
+                impaired.set(slot, isVictim || !member.isCurrent() || disk == null || disk.hasSuffered(volume.id()));
                 isRebuilding |= !isVictim && member.previous() != null && before == null;
             }
             for (SimulatedChunks.Content disk : formerDisks(volume)) {
                 boolean isVictim = what == Tally.Seen.CHUNK_DAMAGED && victims.contains(disk);
                 hit += isVictim ? 1 : 0;
-                impaired += isVictim || disk.hasSuffered(volume.id()) ? 1 : 0;
+                impairedFormerly += isVictim || disk.hasSuffered(volume.id()) ? 1 : 0;
             }
             // A write that is under way may have only one chunk to spare.
             boolean isWriting = gateways.stream().anyMatch(cluster.network::isBusy);
-            if (hit > 0 && impaired > bearable(volume.scheme()) || hit > 1 && isWriting) {
+            if (hit > 0 && !isBearable(volume.scheme(), impaired, impairedFormerly) || hit > 1 && isWriting) {
                 return false;
             }
             isSecond |= hit > 0 && isRebuilding;

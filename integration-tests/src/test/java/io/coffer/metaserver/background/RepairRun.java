@@ -30,8 +30,9 @@ final class RepairRun implements AutoCloseable {
     final Interventions interventions;
 
     private final Random random;
-    private final Losses losses;
     private final Rewriting rewriting;
+    final Losses losses;
+    private final SiteFaults sites;
     private final Shortages shortages;
     private final Balancing balancing;
 
@@ -56,6 +57,7 @@ final class RepairRun implements AutoCloseable {
         interventions = new Interventions(cluster);
         losses = new Losses(cluster, gateways);
         rewriting = new Rewriting(cluster, gateways);
+        sites = new SiteFaults(cluster, gateways, losses);
         shortages = new Shortages(cluster);
         balancing = new Balancing(cluster);
         calm();
@@ -197,6 +199,9 @@ shortages.begin();
     }
 
     private void trouble(SimulatedNode node) {
+        if (sites.mayStrike(node.site())) {
+            return;
+        }
         switch (random.nextInt(20)) {
             case 0, 1 -> node.kill();
             case 2 -> node.frozen = node.running != null;

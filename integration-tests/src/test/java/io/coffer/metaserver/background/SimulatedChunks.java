@@ -63,6 +63,9 @@ final class SimulatedChunks implements OwnChunks {
 
         long sequence;
 
+        /** How often a chunk was read from it. */
+        long reads;
+
         /** The bytes of chunks that it can hold; less than its size during a shortage. */
         long capacity;
 
@@ -354,7 +357,9 @@ final class SimulatedChunks implements OwnChunks {
 
     @Override
     public void read(ChunkAddress chunk, long offset, ByteBuffer target) throws ChunkException {
-        Stored stored = diskOf(chunk).chunks.get(Key.of(chunk));
+        Content disk = diskOf(chunk);
+        disk.reads++;
+        Stored stored = disk.chunks.get(Key.of(chunk));
         if (stored == null) {
             throw NO_CHUNK;
         }

@@ -8,8 +8,10 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.PerSiteScheme;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.SiteTerm;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.AccountId;
@@ -132,11 +134,20 @@ final SlowSpells slowSpells = new SlowSpells(this);
         releaser = new PartReleaser(calls, groups);
         orphans = OrphanCollector.ofAll(calls, chunks, groups, time, Limits.COMMIT_LIMIT.plusHours(1), orphanNotes);
 
-        // There is a rack more than a volume needs, and at least two nodes more.
-        ProtectionScheme scheme = policy.large();
+        List<String> sites = policy.sites().names();
+        if (policy.large() instanceof PerSiteScheme(List<SiteTerm> terms)) {
+            terms.forEach(term -> populate(List.of(term.site()), term.scheme()));
+        } else {
+            populate(sites.isEmpty() ? List.of("site") : sites, policy.large());
+        }
+    }
+
+    /** There is a rack more than a volume needs, and at least two nodes more. The racks are dealt out to the sites. */
+    private void populate(List<String> sites, ProtectionScheme scheme) {
         int racks = Math.max(Math.ceilDiv(scheme.width(), mostInOneRack(scheme)), scheme.losses() + 1) + 1;
+        racks = Math.ceilDiv(racks, sites.size()) * sites.size();
         for (int number = 0; number < Math.max(scheme.width() + 2, racks * mostInOneRack(scheme)); number++) {
-            join("rack" + number % racks);
+            join(sites.get(number % sites.size()) + "/rack" + number % racks);
         }
     }
 
@@ -153,7 +164,7 @@ final SlowSpells slowSpells = new SlowSpells(this);
 
     /** How many members of a volume may share a rack in these clusters, which all have racks enough. */
     static int mostInOneRack(ProtectionScheme scheme) {
-        return scheme instanceof ProtectionScheme.ErasureCoded ? scheme.losses() : 1;
+        return scheme.layout() instanceof ProtectionScheme.ErasureCoded code ? code.parity() : 1;
     }
 
     /** Adds a node, which is yet to be started. */

@@ -57,6 +57,7 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
     private final Ledger ledger;
     private final Random random;
     private final long extentLimit;
+    private final String location;
 
     private final BufferPool buffers = BufferPool.ofCount(BufferPool.DEFAULT_BUFFER_BYTES, 8);
 
@@ -69,6 +70,11 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
     private Step converter;
 
     SimulatedGateway(SimulatedCluster cluster, long extentLimit) {
+        this(cluster, extentLimit, "");
+    }
+
+    SimulatedGateway(SimulatedCluster cluster, long extentLimit, String location) {
+        this.location = location;
         this.cluster = cluster;
         this.network = cluster.network;
         this.ledger = cluster.ledger;
@@ -81,7 +87,7 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
         InstantSource clock = () -> Instant.ofEpochMilli(network.time.millis());
         metadata = new MetadataService(cluster.metadata, clock, () -> random, Duration.ofSeconds(1));
         ChunkPlaces places = new ChunkPlaces(
-                new ClusterMapCache(metadata, clock), cluster, new MemberHealth(network.time), this::report, "");
+                new ClusterMapCache(metadata, clock), cluster, new MemberHealth(network.time), this::report, location);
         metrics = places.metrics();
         reader = new ObjectReader(metadata, places, buffers);
         writer = new ObjectWriter(

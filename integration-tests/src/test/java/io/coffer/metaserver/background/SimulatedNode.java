@@ -2,6 +2,8 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.FailureDomain;
+import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.id.DiskId;
@@ -55,15 +57,20 @@ final class SimulatedNode extends SimulatedNetwork.Host {
                 new NodeId(new UUID(1, number)),
                 Node.Role.DATASERVER,
                 "data-" + number,
-                "site/" + rack + "/host" + number,
+                rack + "/host" + number,
                 "",
                 "",
                 Node.State.UP,
                 false);
     }
 
+    String site() {
+        return FailureDomains.name(FailureDomain.SITE, self);
+    }
+
+    /** Its site and rack, as {@code site/rack}. */
     String rack() {
-        return self.location().split("/", -1)[1];
+        return FailureDomains.name(FailureDomain.RACK, self);
     }
 
     /** Whether its heartbeats arrive. */
@@ -158,9 +165,14 @@ final class SimulatedNode extends SimulatedNetwork.Host {
 
     /** Goes on with each kind of repair until it would pause. */
     void repairAll() {
+        repairEach(1000);
+    }
+
+    /** Takes at most so many steps of each kind of repair. */
+    void repairEach(int steps) {
         RepairEngine engine = repair;
         if (engine != null) {
-            engine.steps().forEach(step -> repair(engine, step, 1000));
+            engine.steps().forEach(step -> repair(engine, step, steps));
         }
     }
 

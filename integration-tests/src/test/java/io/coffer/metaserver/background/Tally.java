@@ -29,6 +29,9 @@ DISK_LOST,
         MAINTENANCE_HELD,
         REBALANCED,
         MONTH_AWAY,
+        /** Only in clusters with several sites, as is the next. */
+        SITE_CUT_OFF,
+        SITE_LOST,
         /** A volume became whole only after the orphans were collected. This is rare, and need not happen. */
         WAITED_FOR_ORPHANS,
         /** A volume became whole only after an operator had called the gone targets of its moves lost. This is rare, too. */

@@ -2,6 +2,7 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.FailureDomains;
+import io.coffer.common.cluster.GroupSites;
 import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Plans the placement of metadata groups on metaservers: a pure function of the cluster map. As metaservers are added, every group grows to
- * its {@link GroupSize} over as many failure domains as possible, and leadership is balanced among the members. Absent members stay, because
+ * its {@link GroupSize} over as many failure domains as possible, members move until each site has its share ({@link GroupSites}), and leadership is balanced among the members. Absent members stay, because
  * only an operator decides to replace one.
  */
 final class GroupPlan {
@@ -49,7 +50,33 @@ final class GroupPlan {
                 return least(node -> true, this::firsts).map(node -> new MetadataGroup(group, List.of(node), true));
             }
         }
-        return spread();
+        return acrossSites().or(this::spread);
+    }
+
+    /** The group takes the new member in before it lets the old one go. */
+    private Optional<MetadataGroup> acrossSites() {
+        GroupSites sites = new GroupSites(map);
+        for (MetadataGroup group : groups()) {
+            List<Node> members = nodes(group);
+            if (!group.founding()
+                    && group.behind().isEmpty()
+                    && members.size() == group.members().size()
+                    && members.size() >= GroupSize.FOR_ONE_LOSS) {
+                Optional<List<Node>> moved = sites.move(members);
+                if (moved.isPresent()) {
+                    return Optional.of(new MetadataGroup(
+                            group.id(), moved.get().stream().map(Node::id).toList()));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private List<Node> nodes(MetadataGroup group) {
+        return group.members().stream()
+                .map(map.nodes()::get)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** A group of three gets a fourth member only if a fifth is available too, because four tolerate no more failures than three. */
@@ -62,12 +89,8 @@ final class GroupPlan {
                 || members >= GroupSize.FOR_ONE_LOSS && members + others.size() < size) {
             return Optional.empty();
         }
-        List<Node> present = group.members().stream()
-                .map(map.nodes()::get)
-                .filter(Objects::nonNull)
-                .toList();
         return others.stream()
-                .min(FailureDomains.farthestFrom(present)
+                .min(FailureDomains.farthestFrom(nodes(group))
                         .thenComparingLong(node -> memberships(node.id()))
                         .thenComparing(node -> node.id().value()))
                 .map(Node::id);

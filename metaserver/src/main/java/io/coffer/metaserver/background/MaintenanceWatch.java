@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,16 +88,10 @@ final class MaintenanceWatch {
                 .noneMatch(member -> member.node().equals(node.id()) && !hasLostChunks(map, member))) {
             return false;
         }
-        long lost = volume.members().stream()
-                .filter(member -> hasLostChunks(map, member))
-                .count();
-        long waitedFor = volume.members().stream()
-                .filter(member -> !hasLostChunks(map, member)
-                        && !map.answers(member.location())
-                        && maintainedNanos.containsKey(member.node()))
-                .count();
-        return lost > 0
-                && volume.scheme().width() - lost - waitedFor <= volume.scheme().readQuorum();
+        IntPredicate remaining = volume.slots(member -> !hasLostChunks(map, member)
+                && (map.answers(member.location()) || !maintainedNanos.containsKey(member.node())));
+        return volume.members().stream().anyMatch(member -> hasLostChunks(map, member))
+                && volume.scheme().spare(remaining) <= 0;
     }
 
     private static boolean hasLostChunks(ClusterMap map, Member member) {

@@ -140,7 +140,7 @@ final class Rebalancer implements Step, Measured {
             disks.forEach(disk -> busy.computeIfAbsent(disk, _ -> plan.arriving(disk).plus(plan.leaving(disk))));
             if (seen.add(move.volume().id())
                     && next.size() < Limits.MOVES_PER_STEP
-                    && move.volume().members().stream().allMatch(Member::isCurrent)
+                    && move.volume().isOnTrack()
                     && disks.stream().allMatch(disk -> isWithinLimits(busy.getOrDefault(disk, Traffic.NONE).plus(one)))
                     && room.fits(move.to(), move.bytes())) {
                 disks.forEach(disk -> busy.merge(disk, one, Traffic::plus));

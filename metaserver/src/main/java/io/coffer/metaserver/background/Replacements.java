@@ -5,7 +5,6 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Exposure;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
-import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -185,11 +185,11 @@ final class Replacements {
      * extent is missing on at most as many as a write may omit.
      */
     private boolean mayMoveAgain(Volume volume, Member member) {
-        List<Member> others = answeringOthers(volume, member);
-        ProtectionScheme scheme = volume.scheme();
-        long current = others.stream().filter(Member::isCurrent).count();
-        long behind = others.stream().filter(this::isBehindWithoutLoss).count();
-        return current + Math.max(0, behind - (scheme.width() - scheme.writeQuorum())) >= scheme.readQuorum();
+        IntPredicate others = volume.slots(answeringOthers(volume, member)::contains);
+        return volume.scheme()
+                .isAlwaysReadable(
+                        others.and(volume.slots(Member::isCurrent)),
+                        others.and(volume.slots(this::isBehindWithoutLoss)));
     }
 
     private List<Member> answeringOthers(Volume volume, Member member) {
@@ -209,8 +209,9 @@ final class Replacements {
     private boolean mayDrain(Volume volume, Member member) {
         return isUp(member)
                 && (isStalled(volume, member) ? mayMove(volume, member) : member.previous() == null)
-                && volume.members().stream()
-                        .allMatch(other -> other.equals(member) || other.isCurrent() || isStalled(volume, other));
+                && IntStream.range(0, volume.members().size())
+                        .allMatch(volume.slots(other -> other.equals(member) || isStalled(volume, other))
+                                .or(volume::isOnTrack));
     }
 
     /**
@@ -234,10 +235,9 @@ final class Replacements {
 
     /** A slot whose member was lost during a move can still be read from its previous disk. */
     private long slotsWithSource(Volume volume) {
-        return volume.members().stream()
-                .filter(member ->
-                        !map.isGone(member.location()) || member.previous() != null && !map.isGone(member.previous()))
-                .count();
+        return volume.scheme()
+                .distinct(volume.slots(member ->
+                        !map.isGone(member.location()) || member.previous() != null && !map.isGone(member.previous())));
     }
 
     /**
@@ -245,10 +245,8 @@ final class Replacements {
      * returns or is declared lost, and their data must not stay without redundancy for that long.
      */
     private boolean isUnprovable(Volume volume) {
-        long left = volume.members().stream()
-                .filter(member -> !map.isGone(member.location()) && !member.isBehindFromTheStart())
-                .count();
-        return left >= volume.scheme().readQuorum() && !Completeness.coversEveryQuorum(volume.scheme(), left);
+        IntPredicate left = volume.slots(member -> !map.isGone(member.location()) && !member.isBehindFromTheStart());
+        return volume.scheme().isReadQuorum(left) && !Completeness.coversEveryQuorum(volume.scheme(), left);
     }
 
     private boolean isUp(Member member) {
@@ -308,7 +306,7 @@ final class Replacements {
                 staying.add(member.disk());
             }
         }
-        Spread spread = choice.spread(VolumeKind.of(volume));
+        Spread spread = choice.spread(VolumeKind.of(volume)).at(index);
         return choice.best(
                 spread,
                 staying,

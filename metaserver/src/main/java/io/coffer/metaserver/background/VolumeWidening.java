@@ -3,6 +3,7 @@ package io.coffer.metaserver.background;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.PerSiteScheme;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
@@ -42,6 +43,8 @@ final class VolumeWidening {
             // Existing objects are not converted to the code. More replicas than the automatic number could fill the
             // disks that the code is meant to relieve.
             case ProtectionScheme.ErasureCoded code -> ProtectionScheme.automaticCopies(code.losses() + 1);
+            case PerSiteScheme each ->
+                throw new IllegalArgumentException("a single process cannot have the scheme " + each);
         };
         Set<VolumeKind> asked = WantedVolumes.kinds(map, List.of(configured));
         VolumeWidening widening = new VolumeWidening(map);
@@ -61,7 +64,7 @@ final class VolumeWidening {
     private static ProtectionScheme.Replicated next(Volume volume, ProtectionScheme.Replicated wanted) {
         int present = volume.members().size();
         ProtectionScheme.Replicated next = wanted;
-        while (next.copies() > present + 1 && !Completeness.coversEveryQuorum(next, present)) {
+        while (next.copies() > present + 1 && !Completeness.coversEveryQuorum(next, slot -> slot < present)) {
             next = new ProtectionScheme.Replicated(next.copies() - 1);
         }
         return next;

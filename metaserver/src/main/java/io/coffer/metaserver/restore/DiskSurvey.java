@@ -134,10 +134,8 @@ public final class DiskSurvey {
 
     /** How many more chunks of an extent the listed disks have than it takes to read it. */
     int spare(ProtectionScheme scheme, List<Holder> holders) {
-        return FoundChunks.slots(holders.stream()
-                        .filter(holder -> holder.slot() < scheme.width() && disks.containsKey(holder.location()))
-                        .toList())
-                - scheme.readQuorum();
+        return scheme.spare(slot ->
+                holders.stream().anyMatch(holder -> holder.slot() == slot && disks.containsKey(holder.location())));
     }
 
     /** Takes back the count of an unknown chunk that the restored metadata need after all. */
@@ -230,14 +228,10 @@ public final class DiskSurvey {
             return -1;
         }
         Placed placed = new Placed(extent, volume.id());
-        int found = 0;
-        for (int slot = 0; slot < volume.members().size(); slot++) {
+        return volume.scheme().spare(slot -> {
             Member member = volume.members().get(slot);
-            if (has(placed, slot, member.location()) || has(placed, slot, member.previous())) {
-                found++;
-            }
-        }
-        return found - volume.scheme().readQuorum();
+            return has(placed, slot, member.location()) || has(placed, slot, member.previous());
+        });
     }
 
     private boolean has(Placed placed, int slot, Member.@Nullable Location location) {

@@ -116,7 +116,8 @@ final class MovedRuns {
         }
         LaterCopies.Copy later = null;
         for (LaterCopies.Copy copy : survey.laterCopies().of(slice)) {
-            int itsSpare = survey.spare(copy.scheme(), copy.holders());
+            Volume known = volumes.get(copy.slice().volume());
+            int itsSpare = survey.spare(known == null ? copy.scheme() : known.scheme(), copy.holders());
             if (itsSpare > least) {
                 later = copy;
                 best = copy.slice();

@@ -88,9 +88,11 @@ final class Successors {
         Long high = tx.get(Tables.NUMBERS, key(STAND_INS, extent, chunk.extentLength()));
         if (high == null
                 || !extent.succeeds(new ExtentId(high, extent.low()))
-                || address.index() >= scheme.width()
+                || address.index()
+                        >= schemes.getOrDefault(address.volume(), scheme).width()
                 || chunk.length() != chunkLength(chunk.extentLength(), scheme)
-                || !scheme.equals(schemes.computeIfAbsent(address.volume(), volume -> scheme))) {
+                || !scheme.equals(schemes.computeIfAbsent(address.volume(), volume -> scheme)
+                        .layout())) {
             return false;
         }
         chunks.add(
@@ -173,10 +175,7 @@ final class Successors {
         List<Candidate> found = new ArrayList<>();
         chunks.each(scratch.begin(), key(CHUNKS, standIn.extent(), standIn.extentLength()), (placed, holders) -> {
             ProtectionScheme scheme = Objects.requireNonNull(schemes.get(placed.volume()));
-            List<Holder> listed = holders.stream()
-                    .filter(holder -> survey.disks().containsKey(holder.location()))
-                    .toList();
-            found.add(new Candidate(placed, scheme, holders, FoundChunks.slots(listed) - scheme.readQuorum()));
+            found.add(new Candidate(placed, scheme, holders, survey.spare(scheme, holders)));
         });
         return found;
     }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Gives a restored volume the members that have its chunks. Since the backup, disks may have been replaced, nodes drained and copies added, and metadata name
  * volumes, not disks: with the old members, objects that are whole would be unreadable. Pure.
  *
- * <p>The slots of a coded volume have different bytes, so a disk never gets a slot only because it is left over: it may be away with the chunks of
+ * <p>The slots of a coded volume have different bytes, and those of a scheme for each site have their sites, so a disk never gets a slot only because it is left over: it may be away with the chunks of
  * another. A slot without a disk gets one that is made up, and that the cluster replaces like a failed one.
  */
 final class VolumeRelocation {
@@ -70,9 +70,9 @@ final class VolumeRelocation {
     }
 
     Volume result() {
-        boolean coded = volume.scheme() instanceof ProtectionScheme.ErasureCoded;
+        boolean fixed = !(volume.scheme() instanceof ProtectionScheme.Replicated);
         int before = volume.members().size();
-        int widest = coded ? before : ProtectionScheme.MAX_COPIES;
+        int widest = fixed ? before : ProtectionScheme.MAX_COPIES;
         chunks.keySet().stream()
                 .filter(holder -> listed.contains(holder.location()) && holder.slot() < widest)
                 .sorted(Comparator.comparingLong(this::count)
@@ -87,7 +87,7 @@ final class VolumeRelocation {
         if (places.size() < width) {
             fill(
                     width,
-                    coded
+                    fixed
                             ? madeUp(listed, width)
                             : Stream.concat(former.stream().map(Member::location), listed.stream())
                                     .toList());
@@ -146,7 +146,12 @@ final class VolumeRelocation {
         Holder holder = new Holder(slot, Objects.requireNonNull(places.get(slot)));
         Member.Location location = holder.location();
         if (isAsBefore(holder) && (!listed.contains(location) || count(holder) == extents)) {
-            return before(slot).orElseThrow();
+            Member known = before(slot).orElseThrow();
+            // The map is copied at another moment than the objects, and every write in between puts such a member
+            // behind.
+            boolean mayLag =
+                    volume.scheme().isAsync(slot) && !listed.contains(location) && !known.isBehindFromTheStart();
+            return mayLag ? known.behindSince(Member.BEHIND_AT_ANY_AGE) : known;
         }
         Member.Location previous = secondPlace(slot, count(holder) < extents).orElse(null);
         if (count(holder) == 0) {

@@ -179,4 +179,47 @@ final class GroupPlanTest {
         assertThat(groups.get(GroupId.SYSTEM).members()).containsExactly(id(0), id(1), id(2));
         assertThat(groups.get(new GroupId(1)).members()).containsExactlyInAnyOrder(id(0), id(3));
     }
+
+    private void metaserversIn(String... sites) {
+        for (String site : sites) {
+            int number = nodes.size();
+            nodes.add(new Node(
+                    id(number),
+                    Node.Role.METASERVER,
+                    "m" + number,
+                    site + "/r/h" + number,
+                    "h:1",
+                    "h:2",
+                    Node.State.UP,
+                    false));
+        }
+    }
+
+    private List<String> sitesOfGroups() {
+        ClusterMap map = ClusterMap.of(1, nodes, List.of(), List.of());
+        return groups.values().stream()
+                .map(group -> group.members().stream().map(map::site).sorted().collect(Collectors.joining(" ")))
+                .toList();
+    }
+
+    @Test
+    void membersMoveToSitesThatOpenLaterAndAllGroupsHaveTheirMajorityInTheSameOne() {
+        metaserversIn("uk", "uk", "uk");
+        system(0);
+        settle(5);
+        metaserversIn("de", "de", "de");
+        settle(5);
+        assertThat(sitesOfGroups()).hasSize(6).containsOnly("de uk uk");
+        metaserversIn("us");
+        settle(5);
+        assertThat(sitesOfGroups()).containsOnly("de uk us");
+    }
+
+    @Test
+    void noMemberMovesToAnotherSiteWhileOneIsDown() {
+        metaserversIn("uk", "uk", "uk", "us");
+        system(0, 1, 2);
+        nodes.set(1, nodes.get(1).withState(Node.State.DOWN));
+        assertThat(next(0)).isEmpty();
+    }
 }

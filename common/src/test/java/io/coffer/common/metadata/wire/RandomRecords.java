@@ -4,9 +4,11 @@ import com.google.common.reflect.ClassPath;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.PerSiteScheme;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.RemovedNode;
+import io.coffer.common.cluster.SiteTerm;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Command;
@@ -124,6 +126,13 @@ public final class RandomRecords {
             return new ProtectionScheme.ErasureCoded(
                     random.nextInt(ProtectionScheme.MIN_DATA, ProtectionScheme.MAX_DATA + 1),
                     random.nextInt(1, ProtectionScheme.MAX_PARITY + 1));
+        }
+        if (type == PerSiteScheme.class) {
+            ProtectionScheme scheme = random.nextBoolean()
+                    ? instance(ProtectionScheme.ErasureCoded.class)
+                    : new ProtectionScheme.Replicated(random.nextInt(1, 6));
+            return new PerSiteScheme(
+                    List.of(new SiteTerm("uk", scheme, false), new SiteTerm("us", scheme, random.nextBoolean())));
         }
         if (type == ClusterMap.class) {
             return ClusterMap.of(

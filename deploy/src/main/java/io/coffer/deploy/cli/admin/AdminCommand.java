@@ -152,7 +152,11 @@ public final class AdminCommand implements Callable<Integer> {
                     .collect(Collectors.toSet());
             print(
                     without(json ? status : without(status, Set.of("alarms")), emptyNotes),
-                    Map.of("troubledDisks", List.of("diskId", "node", "path", "state", "reason")));
+                    Map.of(
+                            "troubledDisks",
+                            List.of("diskId", "node", "path", "state", "reason"),
+                            "siteBacklogs",
+                            List.of("site", "volumes", "since", "seconds")));
             printAlarms(status.path("alarms"));
             if (!json && !status.path("redundancy").asString("WHOLE").equals("WHOLE")) {
                 print("\nRun 'coffer admin repair status' to see whether repair needs you.");

@@ -10,13 +10,18 @@ final class PlanText {
     private PlanText() {}
 
     static String of(JsonNode plan) {
-        StringBuilder text =
-                new StringBuilder(Table.of(((ObjectNode) plan.deepCopy()).remove(List.of("lacks", "losses", "notes"))));
+        StringBuilder text = new StringBuilder(
+                Table.of(((ObjectNode) plan.deepCopy()).remove(List.of("lacks", "losses", "siteLosses", "notes"))));
         if (plan.has("losses")) {
             text.append("\nHow many domains may be lost at once, whichever they are:\n")
                     .append(Table.of(
                             plan.path("losses"),
                             List.of("domain", "present", "writes", "writesAsCopies", "reads", "rebuilds", "weakest")));
+        }
+        if (!plan.path("siteLosses").isEmpty()) {
+            text.append("\nWhat continues in the other sites if one is lost:\n")
+                    .append(Table.of(
+                            plan.path("siteLosses"), List.of("site", "metadataMajority", "reads", "writes", "causes")));
         }
         plan.path("notes").forEach(note -> text.append('\n').append(note.asString("")));
         return text.toString().stripTrailing();

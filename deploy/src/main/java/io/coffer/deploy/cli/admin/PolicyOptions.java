@@ -10,7 +10,8 @@ final class PolicyOptions {
     @Option(
             names = "--large",
             paramLabel = "SCHEME",
-            description = "The scheme of large objects: replica-N or ec-K+M. Default: the store's configured scheme")
+            description =
+                    "The scheme of large objects: replica-N, ec-K+M, or one for each site such as uk:3,us:2:async. Default: the store's configured scheme")
     private String large = "";
 
     @Option(

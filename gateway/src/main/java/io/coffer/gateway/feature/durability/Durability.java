@@ -1,7 +1,6 @@
 package io.coffer.gateway.feature.durability;
 
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Spread;
@@ -70,10 +69,14 @@ record Durability(Duration rebuild, double annualLoss, String weakest, double an
         Map<DiskId, Integer> memberships = new HashMap<>();
         Map<DiskId, Set<DiskId>> partners = new HashMap<>();
         for (Volume volume : layout.volumes(kind)) {
-            List<DiskId> disks = volume.members().stream().map(Member::disk).toList();
-            for (DiskId disk : disks) {
-                memberships.merge(disk, 1, Integer::sum);
-                partners.computeIfAbsent(disk, _ -> new HashSet<>()).addAll(disks);
+            for (List<Integer> slots : Quorum.slots(volume)) {
+                List<DiskId> disks = slots.stream()
+                        .map(slot -> volume.members().get(slot).disk())
+                        .toList();
+                for (DiskId disk : disks) {
+                    memberships.merge(disk, 1, Integer::sum);
+                    partners.computeIfAbsent(disk, _ -> new HashSet<>()).addAll(disks);
+                }
             }
         }
         List<Disk> disks = layout.domains().serving();
@@ -94,9 +97,13 @@ record Durability(Duration rebuild, double annualLoss, String weakest, double an
 
     /** The disks that may take members of a lost one. Where every domain has as many members as it may, they are those of its own domain. */
     private static int places(Layout layout, VolumeKind kind, Disk lost) {
-        Spread spread = layout.domains().spread(kind);
-        List<DiskId> disks = layout.domains().serving().stream().map(Disk::id).toList();
-        int width = kind.scheme().width();
+        VolumeKind part = kind.parts().get(layout.domains().spread(kind).partOf(lost.id()));
+        Spread spread = layout.domains().spread(part);
+        List<DiskId> disks = layout.domains().serving().stream()
+                .map(Disk::id)
+                .filter(spread::isInside)
+                .toList();
+        int width = part.scheme().width();
         return Math.max(
                 1,
                 layout.domains().room(spread.level(), spread.maxPerDomain(), disks) > width

@@ -3,10 +3,12 @@ package io.coffer.gateway.feature.durability;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.FailureDomains;
+import io.coffer.common.cluster.GroupSites;
 import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.placement.VolumePlan;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -63,7 +66,7 @@ final class Layout {
             }
             members.add(next.get());
         }
-        return members;
+        return new GroupSites(map).spread(members);
     }
 
     private Stream<Node> metaservers() {
@@ -97,18 +100,52 @@ final class Layout {
                         .toList());
     }
 
-    /**
-     * The volumes of a kind, each of which needs so many members. A volume that lacks a member for good is judged by where its members were,
-     * as the plan is about the cluster when it is whole.
-     */
-    List<Quorum> quorums(VolumeKind kind, FailureDomain level, int needed) {
-        return volumes(kind).stream()
-                .map(volume -> Quorum.of(
-                        volume.members().stream()
-                                .map(member -> domains.domain(level, member.disk()))
-                                .toList(),
-                        needed))
+    /** The volumes of a kind with the members that a read needs. */
+    List<Quorum> reading(VolumeKind kind, FailureDomain level) {
+        return quorums(kind, level, false);
+    }
+
+    /** The volumes of a kind with the members that a write needs. */
+    List<Quorum> writing(VolumeKind kind, FailureDomain level) {
+        return quorums(kind, level, true);
+    }
+
+    /** A volume that has lost a member is judged by where its members were, as the plan is about the healthy cluster. */
+    private List<Quorum> quorums(VolumeKind kind, FailureDomain level, boolean writes) {
+        List<VolumeKind> kinds = kind.parts();
+        List<Quorum> quorums = new ArrayList<>();
+        for (Volume volume : volumes(kind)) {
+            List<Quorum.Part> parts = new ArrayList<>();
+            for (List<Integer> slots : Quorum.slots(volume)) {
+                ProtectionScheme scheme =
+                        kinds.get(kind.partOf(slots.getFirst())).scheme();
+                if (!writes || !kind.scheme().isAsync(slots.getFirst())) {
+                    parts.add(Quorum.Part.of(
+                            slots.stream()
+                                    .map(slot -> domains.domain(
+                                            level, volume.members().get(slot).disk()))
+                                    .toList(),
+                            scheme.width() - (writes ? scheme.writeQuorum() : scheme.readQuorum())));
+                }
+            }
+            quorums.add(new Quorum(parts, writes));
+        }
+        return quorums;
+    }
+
+    /** The sites that have metaservers or dataservers, in ascending order. */
+    List<String> sites() {
+        return map.nodes().values().stream()
+                .filter(node -> node.role() != Node.Role.GATEWAY)
+                .map(node -> map.site(node.id()))
+                .distinct()
+                .sorted()
                 .toList();
+    }
+
+    /** The slots of a volume that are outside a site. */
+    IntPredicate outside(String site, Volume volume) {
+        return volume.slots(member -> !map.site(member.node()).equals(site));
     }
 
     /** The metadata groups, each of which needs a majority. A metaserver counts as one disk. */

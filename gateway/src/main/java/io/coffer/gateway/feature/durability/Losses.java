@@ -36,9 +36,7 @@ public record Losses(
         kinds.put(LARGE, policy.kindFor(Long.MAX_VALUE));
         kinds.put(SMALL, policy.kindFor(0));
         Map<String, Integer> parts = new LinkedHashMap<>();
-        kinds.forEach((part, kind) -> parts.put(
-                part,
-                Quorum.borneByAll(layout.quorums(kind, level, kind.scheme().readQuorum()))));
+        kinds.forEach((part, kind) -> parts.put(part, Quorum.borneByAll(layout.reading(kind, level))));
         parts.put(METADATA, Quorum.borneByAll(layout.metadata(level)));
         int reads = parts.values().stream().reduce(Integer.MAX_VALUE, Math::min);
 
@@ -46,12 +44,9 @@ public record Losses(
         int asCopies = reads;
         int rebuilds = reads;
         for (VolumeKind kind : kinds.values()) {
-            List<Quorum> writable =
-                    new ArrayList<>(layout.quorums(kind, level, kind.scheme().writeQuorum()));
+            List<Quorum> writable = new ArrayList<>(layout.writing(kind, level));
             writes = Quorum.borneByAny(writable, writes);
-            policy.standInFor(kind)
-                    .ifPresent(copies -> writable.addAll(
-                            layout.quorums(copies, level, copies.scheme().writeQuorum())));
+            policy.standInFor(kind).ifPresent(copies -> writable.addAll(layout.writing(copies, level)));
             asCopies = Quorum.borneByAny(writable, asCopies);
             rebuilds = rebuilds(layout.domains(), kind, level, rebuilds);
         }
@@ -74,6 +69,12 @@ public record Losses(
      * Within one of them the worst losses are those of its largest parts, and the worst combination over all of them is built up one by one.
      */
     static int rebuilds(FailureDomains domains, VolumeKind kind, FailureDomain level, int atMost) {
+        return kind.parts().stream()
+                .mapToInt(part -> rebuildsOfPart(domains.within(part.sites()), part, level, atMost))
+                .reduce(atMost, Math::min);
+    }
+
+    private static int rebuildsOfPart(FailureDomains domains, VolumeKind kind, FailureDomain level, int atMost) {
         Spread spread = domains.spread(kind);
         List<DiskId> disks = domains.serving().stream().map(Disk::id).toList();
         int[] placesLost = new int[atMost + 1];

@@ -5,14 +5,17 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.GroupSize;
+import io.coffer.common.cluster.PerSiteScheme;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.SiteTerm;
 import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.gateway.store.placement.UsableSpace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +40,7 @@ public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
             UsableSpace space,
             int metadataMembers,
             List<Losses> losses,
+            List<SiteLoss> siteLosses,
             long rebuildSeconds,
             double annualLoss,
             String leastDurable,
@@ -58,31 +62,43 @@ public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
                 .toList();
         Durability durability =
                 Durability.of(layout, policy, Losses.rebuilds(domains, large, FailureDomain.DISK, 1) > 0);
-        Spread spread = domains.spread(large);
         return new ProtectionPlan(
                 lacks,
                 Optional.of(new Outlook(
-                        "at most %d of the %d members of a volume in one %s%s"
-                                .formatted(
-                                        spread.maxPerDomain(),
-                                        large.scheme().width(),
-                                        spread.level(),
-                                        policy.sites().isAny()
-                                                ? ""
-                                                : ", all in " + policy.sites().inWords()),
+                        large.parts().stream().map(part -> rule(domains, part)).collect(Collectors.joining("; ")),
                         domains.serving().stream().mapToLong(Disk::totalBytes).sum(),
                         UsableSpace.of(domains, large),
                         layout.metadataMembers(),
                         losses,
+                        SiteLoss.of(layout, policy),
                         durability.rebuild().toSeconds(),
                         durability.annualLoss(),
                         durability.weakest(),
                         notes(layout, large.scheme(), losses))));
     }
 
+    private static String rule(FailureDomains domains, VolumeKind kind) {
+        Spread spread = domains.spread(kind);
+        return "at most %d of the %d members of a volume in one %s%s"
+                .formatted(
+                        spread.maxPerDomain(),
+                        kind.scheme().width(),
+                        spread.level(),
+                        kind.sites().isAny() ? "" : ", all in " + kind.sites().inWords());
+    }
+
+    private static String describe(SiteTerm term) {
+        return term.async()
+                ? "Writes do not wait for site %s. The figures assume that it has caught up.".formatted(term.site())
+                : "A write waits for %d of the %d members in site %s."
+                        .formatted(term.scheme().writeQuorum(), term.scheme().width(), term.site());
+    }
+
     private static List<String> notes(Layout layout, ProtectionScheme large, List<Losses> losses) {
         List<String> notes = new ArrayList<>();
-        if (large.writeQuorum() < large.width()) {
+        if (large instanceof PerSiteScheme(List<SiteTerm> terms)) {
+            terms.forEach(term -> notes.add(describe(term)));
+        } else if (large.writeQuorum() < large.width()) {
             notes.add(
                     "A write counts when %d of its %d %s are durable. Until the rest are written, it tolerates %s instead of %d."
                             .formatted(

@@ -1,28 +1,75 @@
 package io.coffer.gateway.feature.durability;
 
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
- * A volume or a metadata group as the loss of failure domains sees it.
- *
- * @param members how many members it has in each domain
- * @param spare how many members it can do without
+ * A volume or a metadata group as the loss of failure domains sees it. A volume with a scheme for each site has a part for each: a read needs
+ * one of them, and a write all that it waits for. That chunks of different sites can be combined is left out, so the answers are lower bounds.
  */
-record Quorum(Map<Object, Integer> members, int spare) {
+record Quorum(List<Part> parts, boolean needsAll) {
     /** Sets of lost domains that one search tries. When they are used up, the answer is the number that was proven so far. */
     private static final int SEARCH_STEPS = 20_000;
 
+    /**
+     * Members that need a quorum among themselves.
+     *
+     * @param members how many members it has in each domain
+     * @param spare how many members it can do without
+     */
+    record Part(Map<Object, Integer> members, int spare) {
+        /** @param domains one for each member */
+        static Part of(List<?> domains, int spare) {
+            Map<Object, Integer> members = new HashMap<>();
+            domains.forEach(domain -> members.merge(domain, 1, Integer::sum));
+            return new Part(members, spare);
+        }
+
+        /** The fewest domains whose loss takes its quorum. */
+        private int fatal() {
+            int left = spare;
+            int lost = 0;
+            for (int count :
+                    members.values().stream().sorted(Comparator.reverseOrder()).toList()) {
+                if (left >= 0) {
+                    left -= count;
+                    lost++;
+                }
+            }
+            return lost;
+        }
+
+        private boolean survives(Set<?> lost) {
+            return lost.stream()
+                            .mapToInt(domain -> members.getOrDefault(domain, 0))
+                            .sum()
+                    <= spare;
+        }
+    }
+
     /** @param domains one for each member */
     static Quorum of(List<?> domains, int needed) {
-        Map<Object, Integer> members = new HashMap<>();
-        domains.forEach(domain -> members.merge(domain, 1, Integer::sum));
-        return new Quorum(members, domains.size() - needed);
+        return new Quorum(List.of(Part.of(domains, domains.size() - needed)), true);
+    }
+
+    /** The slots of each part of a volume. */
+    static List<List<Integer>> slots(Volume volume) {
+        VolumeKind kind = VolumeKind.of(volume.scheme());
+        return List.copyOf(IntStream.range(0, volume.members().size())
+                .boxed()
+                .collect(Collectors.groupingBy(kind::partOf, TreeMap::new, Collectors.toList()))
+                .values());
     }
 
     /** How many domains may be lost, whichever they are, so that all of these keep their quorum. */
@@ -31,17 +78,21 @@ record Quorum(Map<Object, Integer> members, int spare) {
     }
 
     private int borne() {
-        int left = spare;
-        int borne = 0;
-        for (int count :
-                members.values().stream().sorted(Comparator.reverseOrder()).toList()) {
-            left -= count;
-            if (left < 0) {
-                break;
-            }
-            borne++;
-        }
-        return borne;
+        IntSummaryStatistics fatal = parts.stream().mapToInt(Part::fatal).summaryStatistics();
+        // Parts share a domain only after nodes have changed their site.
+        boolean areApart = domains().size()
+                == parts.stream().mapToInt(part -> part.members().size()).sum();
+        return Math.max(0, (needsAll ? fatal.getMin() : areApart ? (int) fatal.getSum() : fatal.getMax()) - 1);
+    }
+
+    private Set<Object> domains() {
+        return parts.stream().flatMap(part -> part.members().keySet().stream()).collect(Collectors.toSet());
+    }
+
+    boolean survives(Set<?> lost) {
+        return needsAll
+                ? parts.stream().allMatch(part -> part.survives(lost))
+                : parts.stream().anyMatch(part -> part.survives(lost));
     }
 
     /** How many domains may be lost, whichever they are and at most so many, so that one of these keeps its quorum. */
@@ -53,10 +104,6 @@ record Quorum(Map<Object, Integer> members, int spare) {
             borne++;
         }
         return borne;
-    }
-
-    private boolean survives(Set<Object> lost) {
-        return lost.stream().mapToInt(domain -> members.getOrDefault(domain, 0)).sum() <= spare;
     }
 
     /** Looks for losses that stop all quorums. Such losses include a further domain of any quorum that still survives, so only those are tried. */
@@ -75,7 +122,7 @@ record Quorum(Map<Object, Integer> members, int spare) {
             if (survivor.isEmpty() || ++steps > SEARCH_STEPS) {
                 return true;
             }
-            for (Object domain : survivor.get().members().keySet()) {
+            for (Object domain : survivor.get().domains()) {
                 if (lost.size() < losses && lost.add(domain)) {
                     boolean stops = mayStopAll(losses);
                     lost.remove(domain);

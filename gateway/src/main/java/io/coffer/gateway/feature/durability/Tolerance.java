@@ -2,9 +2,9 @@ package io.coffer.gateway.feature.durability;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.Exposure;
 import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.FailureDomains;
+import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairStatus;
@@ -12,9 +12,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -68,14 +66,20 @@ public record Tolerance(FailureDomain level, int present, int failures, boolean 
 
     /** A moving member needs both of its disks, so it counts in the domains of both. */
     private static Quorum ofVolume(ClusterMap map, Volume volume, Function<DiskId, Integer> domain, int damaged) {
-        Map<Object, Integer> members = new HashMap<>();
-        volume.members().stream()
-                .filter(member -> RepairStatus.isFullyReadable(map, member))
-                .flatMap(member -> Stream.concat(Stream.of(member.location()), Stream.ofNullable(member.previous()))
-                        .map(location -> domain.apply(location.disk()))
-                        .distinct())
-                .forEach(one -> members.merge(one, 1, Integer::sum));
-        return new Quorum(members, Exposure.of(map, volume).spare() - damaged);
+        List<Quorum.Part> parts = new ArrayList<>();
+        for (List<Integer> slots : Quorum.slots(volume)) {
+            List<Member> readable = slots.stream()
+                    .map(volume.members()::get)
+                    .filter(member -> RepairStatus.isFullyReadable(map, member))
+                    .toList();
+            List<Integer> domains = readable.stream()
+                    .flatMap(member -> Stream.concat(Stream.of(member.location()), Stream.ofNullable(member.previous()))
+                            .map(location -> domain.apply(location.disk()))
+                            .distinct())
+                    .toList();
+            parts.add(Quorum.Part.of(domains, readable.size() - volume.scheme().readQuorum() - damaged));
+        }
+        return new Quorum(parts, false);
     }
 
     private static Quorum ofGroup(ClusterMap map, MetadataGroup group, FailureDomain level) {

@@ -3,15 +3,20 @@ package io.coffer.gateway.feature.health;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairStatus;
+import io.coffer.common.cluster.SiteBacklog;
 import io.coffer.common.cluster.Spread;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.repair.RepairOutlook;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The alarms about the copies of data and metadata. */
 final class RedundancyAlarms {
+    /** An asynchronous site that keeps up is some seconds behind. */
+    private static final Duration LONGEST_BACKLOG = Duration.ofMinutes(15);
+
     private final Findings found;
     private final List<Alarm> alarms = new ArrayList<>();
 
@@ -23,6 +28,7 @@ final class RedundancyAlarms {
         RedundancyAlarms rules = new RedundancyAlarms(found);
         rules.volumes();
         rules.repair();
+        rules.sites();
         rules.metadata();
         return rules.alarms;
     }
@@ -86,6 +92,18 @@ final class RedundancyAlarms {
                     Wording.count(repair.standIns().waiting(), "extent"),
                     "Data are replicated temporarily and await erasure coding.",
                     "Bring back any disks that are down, and let the job erasure-coding run."));
+        }
+    }
+
+    private void sites() {
+        for (SiteBacklog backlog : SiteBacklog.of(found.map())) {
+            if (backlog.seconds(found.millis()) > LONGEST_BACKLOG.toSeconds()) {
+                alarms.add(AlarmKind.SITE_BEHIND.of(
+                        "site " + backlog.site(),
+                        "The site may lack data that were written more than " + LONGEST_BACKLOG.toMinutes()
+                                + " minutes ago.",
+                        "Check its dataservers, the link to it, and the bandwidth limit of repair."));
+            }
         }
     }
 

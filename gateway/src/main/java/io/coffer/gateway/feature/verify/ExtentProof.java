@@ -8,6 +8,7 @@ import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.gateway.store.extent.CellComparison;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,8 +28,8 @@ final class ExtentProof {
     private final List<SlotReader> slots = new ArrayList<>();
     private final Set<ChunkFault> faults = new LinkedHashSet<>();
 
-    /** The fewest chunks that gave their cell of any row. */
-    private int fewest = Integer.MAX_VALUE;
+    /** The fewest further losses that any row tolerates. */
+    private int spare = Integer.MAX_VALUE;
 
     /** Whether a row lacks cells even if all disks that gave no answer have theirs. */
     private boolean beyondHope;
@@ -55,7 +56,6 @@ final class ExtentProof {
             }
         }
         slots.forEach(slot -> faults.addAll(slot.faults()));
-        int spare = fewest - volume.scheme().readQuorum();
         ExtentHealth health = new ExtentHealth(
                 spare < 0 ? Verdict.LOST : faults.isEmpty() ? Verdict.WHOLE : Verdict.DEGRADED,
                 extent.toString(),
@@ -71,23 +71,23 @@ final class ExtentProof {
     private SortedMap<Integer, ByteBuffer> readRow(long offset, int length) {
         slots.forEach(slot -> slot.begin(offset, length));
         SortedMap<Integer, ByteBuffer> cells = new TreeMap<>();
-        int unanswered = 0;
+        BitSet unanswered = new BitSet();
         for (int index = 0; index < slots.size(); index++) {
             ByteBuffer cell = slots.get(index).finish();
             if (cell != null) {
                 cells.put(index, cell);
             } else if (slots.get(index).mayReturn()) {
-                unanswered++;
+                unanswered.set(index);
             }
         }
-        fewest = Math.min(fewest, cells.size());
-        beyondHope |= cells.size() + unanswered < volume.scheme().readQuorum();
+        spare = Math.min(spare, volume.scheme().spare(cells.keySet()::contains));
+        beyondHope |= !volume.scheme().isReadQuorum(slot -> cells.containsKey(slot) || unanswered.get(slot));
         return cells;
     }
 
     private void compare(SortedMap<Integer, ByteBuffer> cells, long offset) {
         if (!agreement.holds(cells)) {
-            contradiction = volume.scheme() instanceof ProtectionScheme.Replicated
+            contradiction = volume.scheme().layout() instanceof ProtectionScheme.Replicated
                     ? "the copies differ"
                     : "the parity does not match the data";
             agreement

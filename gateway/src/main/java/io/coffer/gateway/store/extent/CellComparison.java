@@ -4,6 +4,7 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.erasure.ErasureCode;
 import io.coffer.common.erasure.Striping;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,31 +22,34 @@ public final class CellComparison {
 
     /** The length of each of the extent's chunks. */
     public long chunkLength() {
-        return switch (scheme) {
-            case ProtectionScheme.Replicated _ -> extentLength;
-            case ProtectionScheme.ErasureCoded code -> new Striping(extentLength, code.data()).chunkLength();
-        };
+        return scheme.layout() instanceof ProtectionScheme.ErasureCoded code
+                ? new Striping(extentLength, code.data()).chunkLength()
+                : extentLength;
     }
 
     /**
      * Whether all cells beyond a read quorum are what the quorum says that they should be.
      *
-     * @param cells those that could be read, by the index of their chunk
+     * @param cells those that could be read, by their slots
      */
     public boolean holds(SortedMap<Integer, ByteBuffer> cells) {
-        int quorum = scheme.readQuorum();
-        if (cells.size() <= quorum) {
-            return true;
+        SortedMap<Integer, ByteBuffer> pieces = new TreeMap<>();
+        for (Map.Entry<Integer, ByteBuffer> cell : cells.entrySet()) {
+            ByteBuffer twin = pieces.putIfAbsent(scheme.piece(cell.getKey()), cell.getValue());
+            if (twin != null && !twin.equals(cell.getValue())) {
+                return false;
+            }
         }
-        int[] sources = cells.keySet().stream().limit(quorum).mapToInt(i -> i).toArray();
-        ByteBuffer[] known = cells.values().stream().limit(quorum).toArray(ByteBuffer[]::new);
-        return cells.entrySet().stream()
+        int quorum = scheme.readQuorum();
+        int[] sources = pieces.keySet().stream().limit(quorum).mapToInt(i -> i).toArray();
+        ByteBuffer[] known = pieces.values().stream().limit(quorum).toArray(ByteBuffer[]::new);
+        return pieces.entrySet().stream()
                 .skip(quorum)
                 .allMatch(cell -> cell.getValue().equals(expected(sources, known, cell.getKey())));
     }
 
     private ByteBuffer expected(int[] sources, ByteBuffer[] known, int index) {
-        if (!(scheme instanceof ProtectionScheme.ErasureCoded code)) {
+        if (!(scheme.layout() instanceof ProtectionScheme.ErasureCoded code)) {
             return known[0];
         }
         if (computed.capacity() < known[0].remaining()) {
@@ -57,7 +61,7 @@ public final class CellComparison {
 
     /** Among cells that disagree, the one without which the others agree. It takes two cells more than a quorum to tell. */
     public OptionalInt outlier(SortedMap<Integer, ByteBuffer> cells) {
-        if (cells.size() >= scheme.readQuorum() + 2) {
+        if (scheme.spare(cells.keySet()::contains) >= 2) {
             for (int suspect : cells.keySet()) {
                 SortedMap<Integer, ByteBuffer> others = new TreeMap<>(cells);
                 others.remove(suspect);
@@ -71,7 +75,7 @@ public final class CellComparison {
 
     /** Whether the padding of a coded extent is zeros, as far as it lies in these cells, which begin at {@code offset} of their chunks. */
     public boolean isPaddedWithZeros(SortedMap<Integer, ByteBuffer> cells, long offset) {
-        if (scheme instanceof ProtectionScheme.ErasureCoded code) {
+        if (scheme.layout() instanceof ProtectionScheme.ErasureCoded code) {
             Striping striping = new Striping(extentLength, code.data());
             for (int i = 0; i < striping.padding(); i++) {
                 Striping.Place place = striping.locate(extentLength + i);

@@ -68,7 +68,7 @@ final class CodedReader {
     PooledBuffer read(ChunkRange range, List<ReadOrder.Copy> order, long extentLength)
             throws ChunkException, RequestException, InterruptedException {
         ProtectionScheme.ErasureCoded scheme =
-                (ProtectionScheme.ErasureCoded) range.volume().scheme();
+                (ProtectionScheme.ErasureCoded) range.volume().scheme().layout();
         Striping striping = new Striping(extentLength, scheme.data());
         Striping.Place first = striping.locate(range.position());
         if (range.length() <= first.left()) {
@@ -95,7 +95,8 @@ final class CodedReader {
             int length = Math.min(place.left(), range.length() - done);
             ChunkRange cell = range.part(place.chunkOffset(), length);
             ByteBuffer part = target.slice(done, length);
-            if (order.stream().noneMatch(copy -> copy.index() == place.index() && reads.readCached(cell, copy, part))) {
+            if (order.stream()
+                    .noneMatch(copy -> range.piece(copy) == place.index() && reads.readCached(cell, copy, part))) {
                 return false;
             }
             done += length;
@@ -104,11 +105,13 @@ final class CodedReader {
     }
 
     /** Whether one of the chunks with data has no place that is expected to have it and to answer. */
-    static boolean lacksData(ProtectionScheme.ErasureCoded scheme, List<ReadOrder.Copy> order) {
-        return order.stream()
-                        .filter(copy -> copy.index() < scheme.data() && copy.answers() && copy.complete())
-                        .count()
-                < scheme.data();
+    static boolean lacksData(ProtectionScheme scheme, List<ReadOrder.Copy> order) {
+        long pieces = 0;
+        for (ReadOrder.Copy copy : order) {
+            int piece = scheme.piece(copy.index());
+            pieces |= piece < scheme.readQuorum() && copy.answers() && copy.complete() ? 1L << piece : 0;
+        }
+        return Long.bitCount(pieces) < scheme.readQuorum();
     }
 
     /**
@@ -119,9 +122,9 @@ final class CodedReader {
     List<PooledBuffer> readRow(ChunkRange firstCell, List<ReadOrder.Copy> order)
             throws ChunkException, RequestException, InterruptedException {
         ProtectionScheme.ErasureCoded scheme =
-                (ProtectionScheme.ErasureCoded) firstCell.volume().scheme();
+                (ProtectionScheme.ErasureCoded) firstCell.volume().scheme().layout();
         List<ReadOrder.Copy> dataFirst = order.stream()
-                .sorted(Comparator.comparing(copy -> !copy.answers() || copy.index() >= scheme.data()))
+                .sorted(Comparator.comparing(copy -> !copy.answers() || firstCell.piece(copy) >= scheme.data()))
                 .toList();
         ChunkRange inChunks = firstCell.part(firstCell.position() / scheme.data(), Striping.CELL_BYTES);
         List<PooledBuffer> row = ChunkReads.acquire(buffers, scheme.data());
@@ -170,7 +173,7 @@ final class CodedReader {
         private final int index;
         private final List<ReadOrder.Copy> order;
 
-        /** The places of the cell's own slot that have not failed yet. */
+        /** The places of the cell's own piece that have not failed yet. */
         private final List<ReadOrder.Copy> own = new ArrayList<>(2);
 
         private ReadOrder.@Nullable Copy late;
@@ -183,7 +186,7 @@ final class CodedReader {
             this.index = index;
             this.order = order;
             for (ReadOrder.Copy copy : order) {
-                if (copy.index() == index) {
+                if (range.piece(copy) == index) {
                     own.add(copy);
                 }
             }
@@ -289,7 +292,7 @@ final class CodedReader {
             return failure != null ? failure : new ChunkException(ChunkError.NOT_FOUND, "too few chunks are left");
         }
 
-        /** The same range of other chunks, read side by side. Only a read that ended well is a source, and each slot gives at most one. */
+        /** The same range of other chunks, read side by side. Only a read that ended well is a source, and each piece gives at most one. */
         private final class Sources implements AutoCloseable {
             private final List<HedgedRead.Finish> read = new ArrayList<>();
             private final HedgedRead race = reads.race(range);
@@ -297,7 +300,7 @@ final class CodedReader {
             private final List<ReadOrder.Copy> running = new ArrayList<>();
             private final Deque<PooledBuffer> free = new ArrayDeque<>();
 
-            /** Slots that are being read, have been read, or are not to be read. */
+            /** Pieces that are being read, have been read, or are not to be read. */
             private final BitSet taken = new BitSet();
 
             /** Returns whether there are enough. */
@@ -307,7 +310,13 @@ final class CodedReader {
                 int wanted = scheme.data();
                 while (read.size() < scheme.data()) {
                     startUpTo(wanted);
-                    if (read.size() + running.size() + untried().count() < scheme.data()) {
+                    if (read.size()
+                                    + running.size()
+                                    + untried()
+                                            .mapToInt(range::piece)
+                                            .distinct()
+                                            .count()
+                            < scheme.data()) {
                         return false;
                     }
                     boolean mayHedge = untried().anyMatch(ReadOrder.Copy::answers);
@@ -332,7 +341,7 @@ final class CodedReader {
                 int[] indexes = new int[scheme.data()];
                 ByteBuffer[] bytes = new ByteBuffer[scheme.data()];
                 for (int i = 0; i < indexes.length; i++) {
-                    indexes[i] = read.get(i).copy().index();
+                    indexes[i] = range.piece(read.get(i).copy());
                     bytes[i] = read.get(i).buffer().buffer().duplicate();
                     if (indexes[i] == wanted) {
                         target.put(bytes[i]);
@@ -344,7 +353,7 @@ final class CodedReader {
             }
 
             private Stream<ReadOrder.Copy> untried() {
-                return untried.stream().filter(copy -> !taken.get(copy.index()));
+                return untried.stream().filter(copy -> !taken.get(range.piece(copy)));
             }
 
             private void startUpTo(int wanted) {
@@ -355,7 +364,7 @@ final class CodedReader {
                     }
                     untried.remove(next);
                     running.add(next);
-                    taken.set(next.index());
+                    taken.set(range.piece(next));
                     race.start(next, free.remove());
                 }
             }
@@ -365,7 +374,7 @@ final class CodedReader {
                 if (succeeded(finish)) {
                     read.add(finish);
                 } else {
-                    taken.clear(finish.copy().index());
+                    taken.clear(range.piece(finish.copy()));
                     free.add(finish.buffer());
                 }
             }

@@ -2,30 +2,34 @@ package io.coffer.gateway.store.extent;
 
 import io.coffer.common.concurrent.CoarseWait;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the members that have answered a commit. Any thread may count. One thread waits, and is woken only when its condition holds. */
 final class CommitTally {
-    private int pending;
-    private int succeeded;
+    private final BitSet pending = new BitSet();
+    private final BitSet succeeded = new BitSet();
     private @Nullable Wait wait;
 
     private record Wait(BooleanSupplier goesOn, CompletableFuture<Void> over) {}
 
-    /** @param pending commits that are on their way */
-    CommitTally(int pending) {
-        this.pending = pending;
+    /** @param slots those whose commits are on their way */
+    CommitTally(IntStream slots) {
+        slots.forEach(pending::set);
     }
 
-    void settled(boolean success) {
+    void settled(int slot, boolean success) {
         Wait ended;
         synchronized (this) {
-            pending--;
-            succeeded += success ? 1 : 0;
+            pending.clear(slot);
+            succeeded.set(slot, success);
             ended = wait;
             if (ended == null || ended.goesOn().getAsBoolean()) {
                 return;
@@ -34,14 +38,16 @@ final class CommitTally {
         ended.over().complete(null);
     }
 
-    /** Returns when so many commits have succeeded, when so many can't any more, or after {@code timeout}. */
-    void await(int needed, Duration timeout) throws InterruptedException {
-        awaitWhile(() -> succeeded < needed && succeeded + pending >= needed, timeout);
+    /** Returns when the commits of a quorum have succeeded, when they can't any more, or after {@code timeout}. */
+    void await(Predicate<IntPredicate> quorum, Duration timeout) throws InterruptedException {
+        awaitWhile(
+                () -> !quorum.test(succeeded::get) && quorum.test(slot -> succeeded.get(slot) || pending.get(slot)),
+                timeout);
     }
 
-    /** If so many commits have succeeded, gives the others {@code grace} to answer. */
-    void awaitRest(int needed, Duration grace) throws InterruptedException {
-        awaitWhile(() -> succeeded >= needed && pending > 0, grace);
+    /** If the commits of a quorum have succeeded, gives the others {@code grace} to answer. */
+    void awaitRest(Predicate<IntPredicate> quorum, Duration grace) throws InterruptedException {
+        awaitWhile(() -> !pending.isEmpty() && quorum.test(succeeded::get), grace);
     }
 
     private void awaitWhile(BooleanSupplier goesOn, Duration timeout) throws InterruptedException {

@@ -129,7 +129,7 @@ public final class ExtentPlacer {
             }
             Optional<ExtentWriter> opened;
             try {
-                opened = open(volume.get(), ExtentId.create(clock.millis(), random.get()), length);
+                opened = open(volume.get(), ExtentId.create(clock.millis(), random.get()), length, true);
             } catch (ChunkException e) {
                 last = e;
                 refused.add(volume.get().id());
@@ -157,7 +157,7 @@ public final class ExtentPlacer {
 
     /** Whether a volume would replicate the extent with weaker protection, until space is freed to encode it. */
     private boolean lowersProtection(Destination destination, Volume volume) throws RequestException {
-        return volume.scheme() instanceof ProtectionScheme.Replicated
+        return volume.scheme().layout() instanceof ProtectionScheme.Replicated
                 && destination.hasWeakerStandIn()
                 && isFullEverywhere(places.maps().get(), destination.kind());
     }
@@ -166,17 +166,22 @@ public final class ExtentPlacer {
         return VolumePlacement.isFullEverywhere(map, kind.toString(), places.health()::isFull);
     }
 
-    /** Opens an extent in one volume; empty if there is no memory for its parity now. */
+    /** Opens an extent on all members of one volume, also in asynchronous sites; empty if there is no memory for its parity now. */
     Optional<ExtentWriter> open(Volume volume, ExtentId extent, long length) throws ChunkException, RequestException {
+        return open(volume, extent, length, false);
+    }
+
+    private Optional<ExtentWriter> open(Volume volume, ExtentId extent, long length, boolean defers)
+            throws ChunkException, RequestException {
         ClusterMap map = places.maps().get();
         StripeEncoder encoder = null;
-        if (volume.scheme() instanceof ProtectionScheme.ErasureCoded coded) {
+        if (volume.scheme().layout() instanceof ProtectionScheme.ErasureCoded coded) {
             encoder = StripeEncoder.tryOpen(coded, length, parityCells).orElse(null);
             if (encoder == null) {
                 return Optional.empty();
             }
         }
-        return Optional.of(ExtentWriter.open(volume, extent, length, places, encoder, map));
+        return Optional.of(ExtentWriter.open(volume, extent, length, places, encoder, map, defers));
     }
 
     /**
@@ -230,9 +235,13 @@ public final class ExtentPlacer {
         return false;
     }
 
-    /** The next volume of a kind all of whose members have everything and take writes. */
+    /** The next volume of a kind that needs no repair, and all of whose members take writes. */
     Optional<Volume> chooseHealthy(VolumeKind kind, Predicate<Volume> isSuitable) throws RequestException {
-        Predicate<Volume> inRepair = volume -> !volume.members().stream().allMatch(Member::isCurrent);
+        ClusterMap map = places.maps().get();
+        Predicate<Member> isAbsent = member -> !VolumePlacement.takesWrites(map, member.location())
+                || places.health().avoidWrites(member.location());
+        Predicate<Volume> inRepair =
+                volume -> !volume.isOnTrack() || volume.members().stream().anyMatch(isAbsent);
         return choose(
                 kind.toString(),
                 inRepair.or(isSuitable.negate()),
@@ -295,7 +304,7 @@ public final class ExtentPlacer {
                         written.extent().birthMillis()))
                 .toList();
         try {
-            return degraded.mark(missed);
+            return written.isDegraded() ? degraded.mark(missed) : degraded.markDeferred(missed);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ChunkException(ChunkError.UNAVAILABLE, "interrupted", e);

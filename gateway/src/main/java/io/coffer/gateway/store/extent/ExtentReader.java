@@ -54,7 +54,9 @@ public final class ExtentReader {
         while (volume != null) {
             try {
                 return read(
-                        inVolume(volume, range), order(map, volume, turns.getAndIncrement()), slice.lengthOnDisks());
+                        inVolume(volume, range),
+                        order(map, volume, slice, turns.getAndIncrement()),
+                        slice.lengthOnDisks());
             } catch (ChunkException e) {
                 // Whatever the reason: members may have moved since this map.
                 map = refreshed ? places.maps().get() : places.maps().refresh();
@@ -75,7 +77,7 @@ public final class ExtentReader {
     private PooledBuffer read(ChunkRange range, List<ReadOrder.Copy> order, long extentLength)
             throws ChunkException, RequestException {
         try {
-            return range.volume().scheme() instanceof ProtectionScheme.Replicated
+            return range.volume().scheme().layout() instanceof ProtectionScheme.Replicated
                     ? copies.read(range, order)
                     : codes.read(range, order, extentLength);
         } catch (InterruptedException e) {
@@ -106,11 +108,11 @@ public final class ExtentReader {
         boolean filled = false;
         try {
             ByteBuffer target = buffer.buffer().limit(range.length()).duplicate();
-            filled = volume.scheme() instanceof ProtectionScheme.Replicated
-                    ? copies.readCached(inVolume(volume, range), order(map, volume, 0), target)
+            filled = volume.scheme().layout() instanceof ProtectionScheme.Replicated
+                    ? copies.readCached(inVolume(volume, range), order(map, volume, range.of(), 0), target)
                     : codes.readCached(
                             inVolume(volume, range),
-                            order(map, volume, 0),
+                            order(map, volume, range.of(), 0),
                             range.of().lengthOnDisks(),
                             target);
             return filled ? buffer : null;
@@ -140,7 +142,7 @@ public final class ExtentReader {
         ClusterMap map = places.maps().get();
         Volume volume = map.volumes().get(first.of().volume());
         if (volume == null
-                || !(volume.scheme() instanceof ProtectionScheme.ErasureCoded scheme)
+                || !(volume.scheme().layout() instanceof ProtectionScheme.ErasureCoded scheme)
                 || ranges.size() < scheme.data()
                 || first.position() % ((long) scheme.data() * Striping.CELL_BYTES) != 0) {
             return 1;
@@ -151,7 +153,7 @@ public final class ExtentReader {
                 return 1;
             }
         }
-        return CodedReader.lacksData(scheme, order(map, volume, 0)) ? scheme.data() : 1;
+        return CodedReader.lacksData(volume.scheme(), order(map, volume, first.of(), 0)) ? scheme.data() : 1;
     }
 
     /** A buffer for each cell of the full row that begins with this one. It tries once, and does not follow a volume that has changed. */
@@ -163,15 +165,16 @@ public final class ExtentReader {
             throw new ChunkException(
                     ChunkError.NOT_FOUND, "unknown volume " + firstCell.of().volume());
         }
-        return codes.readRow(inVolume(volume, firstCell), order(map, volume, turns.getAndIncrement()));
+        return codes.readRow(inVolume(volume, firstCell), order(map, volume, firstCell.of(), turns.getAndIncrement()));
     }
 
     private static ChunkRange inVolume(Volume volume, ExtentRange range) {
         return new ChunkRange(volume, range.of().extent(), range.of().packStart() + range.position(), range.length());
     }
 
-    private List<ReadOrder.Copy> order(ClusterMap map, Volume volume, long turn) {
-        return ReadOrder.of(map, volume, places.health()::avoidReads, places.location(), turn);
+    private List<ReadOrder.Copy> order(ClusterMap map, Volume volume, ExtentSlice slice, long turn) {
+        return ReadOrder.of(
+                map, volume.forReading(slice.extent()), places.health()::avoidReads, places.location(), turn);
     }
 
     /** Shows all bytes of an extent as they are stored, piece by piece. */

@@ -17,6 +17,7 @@ import io.coffer.gateway.store.placement.VolumePlacement;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -25,6 +26,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,10 +68,13 @@ final class ExtentWriter implements AutoCloseable {
     /** Null for copies. */
     private final @Nullable StripeEncoder encoder;
 
-    /** By member index for a code; one for all copies. */
+    /** By piece for a code; one for all copies. */
     private final List<BlockChecksums> checksums;
 
     private final SlowMemberDetector laggards;
+
+    /** The slots of asynchronous sites that were left out on purpose. */
+    private final BitSet deferred = new BitSet();
 
     /** By member index; null once the member has failed, as is its commit. */
     private final List<@Nullable ChunkWriter> writers = new ArrayList<>();
@@ -97,7 +104,7 @@ final class ExtentWriter implements AutoCloseable {
         this.map = map;
         this.encoder = encoder;
         this.checksums = Stream.generate(BlockChecksums::new)
-                .limit(encoder == null ? 1 : volume.members().size())
+                .limit(encoder == null ? 1 : volume.scheme().layout().width())
                 .toList();
         this.laggards = new SlowMemberDetector(volume.members().size());
         this.volume = volume;
@@ -115,6 +122,7 @@ final class ExtentWriter implements AutoCloseable {
      *
      * @param encoder for a coded volume, else null; it belongs to the writer from here on
      * @param map a code leaves out the members that are known not to take writes now, as far as its write quorum allows
+     * @param defers whether to leave out the members of asynchronous sites that have the room to catch up
      * @throws ChunkException a member's reason, if the extent cannot count; nothing is left behind
      */
     static ExtentWriter open(
@@ -123,22 +131,20 @@ final class ExtentWriter implements AutoCloseable {
             long length,
             ChunkPlaces places,
             @Nullable StripeEncoder encoder,
-            ClusterMap map)
+            ClusterMap map,
+            boolean defers)
             throws ChunkException {
         ExtentWriter writer = new ExtentWriter(volume, extent, places, encoder, map);
         ProtectionScheme scheme = volume.scheme();
         long chunkLength = Math.ceilDiv(length, scheme.readQuorum());
-        long absentees = encoder == null
-                ? 0
-                : volume.members().stream()
-                        .map(Member::location)
-                        .filter(writer::isAbsent)
-                        .count();
-        boolean leaveOut = absentees > 0 && scheme.width() - absentees >= scheme.writeQuorum();
+        boolean leaveOut =
+                encoder != null && scheme.isWriteQuorum(volume.slots(member -> !writer.isAbsent(member.location())));
         for (int index = 0; index < scheme.width(); index++) {
             Member.Location place = volume.members().get(index).location();
-            if (!leaveOut || !writer.isAbsent(place)) {
-                writer.create(index, new ChunkDescriptor(writer.address(index), scheme, chunkLength, length));
+            if (defers && scheme.isAsync(index) && writer.canCatchUp(place)) {
+                writer.deferred.set(index);
+            } else if (!leaveOut || !writer.isAbsent(place)) {
+                writer.create(index, new ChunkDescriptor(writer.address(index), scheme.layout(), chunkLength, length));
             }
         }
         writer.requireQuorum();
@@ -182,15 +188,17 @@ final class ExtentWriter implements AutoCloseable {
             data.position(data.limit());
         } else {
             noticeRefusals();
-            encoder.write(data, this::appendCell);
+            encoder.write(data, this::appendPiece);
         }
-        require(toGoOn());
+        if (!toGoOn().test(this::isAlive)) {
+            throw giveUp();
+        }
     }
 
-    private int toGoOn() {
+    private Predicate<IntPredicate> toGoOn() {
         return encoder == null && lastingFailure == null
-                ? volume.scheme().writeQuorum()
-                : volume.scheme().readQuorum();
+                ? volume.scheme()::isWriteQuorum
+                : volume.scheme()::isReadQuorum;
     }
 
     private void noticeRefusals() {
@@ -220,16 +228,22 @@ final class ExtentWriter implements AutoCloseable {
         }
     }
 
-    private void appendCell(int index, ByteBuffer bytes) {
-        if (writers.get(index) == null) {
-            return;
+    /** Sends the next bytes of a piece to its member in each site. */
+    private void appendPiece(int piece, ByteBuffer bytes) {
+        checksums.get(piece).update(bytes.duplicate());
+        for (int index = piece; index < writers.size(); index += checksums.size()) {
+            if (isAlive(index)) {
+                appendCell(index, bytes.duplicate());
+            }
         }
-        checksums.get(index).update(bytes.duplicate());
+    }
+
+    private void appendCell(int index, ByteBuffer bytes) {
         long begun = System.nanoTime();
         append(index, writer -> writer.write(bytes));
         if (laggards.waited(index, System.nanoTime() - begun)
                 && writers.get(index) != null
-                && alive() > toGoOn()
+                && toGoOn().test(slot -> slot != index && isAlive(slot))
                 && canCatchUp(volume.members().get(index).location())) {
             fail(index, new ChunkException(ChunkError.OVERLOADED, "it holds up the other members"));
         }
@@ -256,20 +270,23 @@ final class ExtentWriter implements AutoCloseable {
         if (encoder != null) {
             encoder.close();
         }
-        CommitTally counting = new CommitTally(alive());
+        CommitTally counting =
+                new CommitTally(IntStream.range(0, writers.size()).filter(this::isAlive));
         tally = counting;
         commitNanos = System.nanoTime();
         for (int index = 0; index < writers.size(); index++) {
             ChunkWriter writer = writers.get(index);
             if (writer != null) {
-                CompletableFuture<Void> commit =
-                        writer.commit(checksums.get(encoder == null ? 0 : index).result());
+                int slot = index;
+                CompletableFuture<Void> commit = writer.commit(checksums
+                        .get(encoder == null ? 0 : volume.scheme().piece(slot))
+                        .result());
                 commits.set(index, commit);
                 commit.whenComplete((done, failure) -> {
                     if (failure == null && isWithinLease()) {
                         promptCommits.incrementAndGet();
                     }
-                    counting.settled(failure == null);
+                    counting.settled(slot, failure == null);
                 });
             }
         }
@@ -313,26 +330,27 @@ final class ExtentWriter implements AutoCloseable {
     /** Once it can be read, a code need not wait long for its quorum: it can be written elsewhere. Where all are slow, all get more time. */
     private void awaitCode(CommitTally counting) throws InterruptedException {
         long begun = System.nanoTime();
-        counting.await(volume.scheme().readQuorum(), COMMIT_TIMEOUT);
+        counting.await(volume.scheme()::isReadQuorum, COMMIT_TIMEOUT);
         long twice = 2 * (System.nanoTime() - begun);
-        counting.await(volume.scheme().writeQuorum(), Duration.ofNanos(Math.max(twice, GRACE.toNanos())));
+        counting.await(volume.scheme()::isWriteQuorum, Duration.ofNanos(Math.max(twice, GRACE.toNanos())));
         counting.awaitRest(
-                volume.scheme().writeQuorum(),
+                volume.scheme()::isWriteQuorum,
                 Duration.ofNanos(Math.clamp(twice, CODED_GRACE.toNanos(), GRACE.toNanos())));
     }
 
     /** Whether the extent counts with the members that are left. */
     boolean hasQuorum() {
-        return lastingFailure == null && alive() >= volume.scheme().writeQuorum();
+        return lastingFailure == null && volume.scheme().isWriteQuorum(this::isAlive);
     }
 
     /** After {@link #await}, however it ended: whether it has gone on to be read back, and enough chunks are durable for that. */
     boolean canBeReadBack() {
-        return (encoder != null || lastingFailure != null)
-                && commits.stream()
-                                .filter(commit -> commit != null && commit.state() == Future.State.SUCCESS)
-                                .count()
-                        >= volume.scheme().readQuorum();
+        return (encoder != null || lastingFailure != null) && volume.scheme().isReadQuorum(this::isDurable);
+    }
+
+    private boolean isDurable(int index) {
+        CompletableFuture<Void> commit = commits.get(index);
+        return commit != null && commit.state() == Future.State.SUCCESS;
     }
 
     private void settle(int index, CompletableFuture<Void> commit) {
@@ -369,6 +387,16 @@ final class ExtentWriter implements AutoCloseable {
             }
         }
         return missed;
+    }
+
+    /** Whether it lacks a member that it was meant for. */
+    boolean isDegraded() {
+        for (int index = 0; index < writers.size(); index++) {
+            if (!isAlive(index) && !deferred.get(index)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether a member knows a newer epoch: the volume has changed. */
@@ -443,18 +471,8 @@ final class ExtentWriter implements AutoCloseable {
         LOG.debug("extent {}: member {} of volume {}: {}", extent, index, volume.id(), cause.getMessage());
     }
 
-    private int alive() {
-        int alive = 0;
-        for (ChunkWriter writer : writers) {
-            alive += writer == null ? 0 : 1;
-        }
-        return alive;
-    }
-
-    private void require(int members) throws ChunkException {
-        if (alive() < members) {
-            throw giveUp();
-        }
+    private boolean isAlive(int index) {
+        return writers.get(index) != null;
     }
 
     private void requireQuorum() throws ChunkException {

@@ -101,7 +101,7 @@ public final class PlacedExtent implements AutoCloseable {
 
     private boolean isWorthMoving() throws RequestException {
         return kept != null
-                && !writer.missed().isEmpty()
+                && writer.isDegraded()
                 && (!writer.hasQuorum() || placer.isWholeLeft(writer.volume().policy(), withThis()));
     }
 
@@ -195,7 +195,8 @@ public final class PlacedExtent implements AutoCloseable {
 
     /** Whether it is kept as copies although it should be coded. */
     public boolean isStandIn() {
-        return destination.standIn() != null && writer.volume().scheme() instanceof ProtectionScheme.Replicated;
+        return destination.standIn() != null
+                && writer.volume().scheme().layout() instanceof ProtectionScheme.Replicated;
     }
 
     private ExtentSlice slice(ExtentWriter written, long bytes) {

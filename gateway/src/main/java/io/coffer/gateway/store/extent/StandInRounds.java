@@ -1,8 +1,8 @@
 package io.coffer.gateway.store.extent;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.Exposure;
 import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.RepairStatus;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
@@ -110,8 +110,7 @@ public final class StandInRounds {
     }
 
     private static boolean isHealthyCode(ClusterMap map, Volume volume) {
-        return volume.scheme() instanceof ProtectionScheme.ErasureCoded
-                && Exposure.of(map, volume).missing() == 0;
+        return volume.scheme().layout() instanceof ProtectionScheme.ErasureCoded && RepairStatus.isHealthy(map, volume);
     }
 
     /** Returns the position of the next page; null after the last. */

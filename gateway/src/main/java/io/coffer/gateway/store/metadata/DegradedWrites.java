@@ -56,6 +56,12 @@ public final class DegradedWrites {
      * @throws RequestException ServiceUnavailable
      */
     public boolean mark(List<MissedWrite> missed) throws RequestException, InterruptedException {
+        writes.increment();
+        return markDeferred(missed);
+    }
+
+    /** Like {@link #mark}, for a write that lacks only the members of asynchronous sites and so does not count as degraded. */
+    public boolean markDeferred(List<MissedWrite> missed) throws RequestException, InterruptedException {
         Batch batch = join(missed);
         while (true) {
             synchronized (this) {
@@ -79,7 +85,6 @@ public final class DegradedWrites {
             waiting = batch;
         }
         batch.writes++;
-        writes.increment();
         for (MissedWrite write : missed) {
             batch.bornMillis.merge(
                     new Slot(write.volume(), write.epoch(), write.index()), write.bornMillis(), Math::min);

@@ -3,7 +3,9 @@ package io.coffer.gateway.store.placement;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.FailureDomains;
+import io.coffer.common.cluster.PerSiteScheme;
 import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.SiteTerm;
 import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.VolumeKind;
 import java.util.Collection;
@@ -45,6 +47,21 @@ public record UsableSpace(long total, long free) {
 
     /** Computes the space for one kind of volume. Volumes that lack members count as long as they have a write quorum. */
     public static UsableSpace of(FailureDomains domains, VolumeKind kind) {
+        if (!(kind.scheme() instanceof PerSiteScheme(List<SiteTerm> terms))) {
+            return ofPart(domains, kind);
+        }
+        // Each site stores everything, so the smallest one decides. Writes go on without an asynchronous site.
+        UsableSpace least = new UsableSpace(Long.MAX_VALUE, Long.MAX_VALUE);
+        for (int term = 0; term < terms.size(); term++) {
+            UsableSpace site = ofPart(domains, kind.parts().get(term));
+            if (site.total > 0 || !terms.get(term).async()) {
+                least = new UsableSpace(Math.min(least.total, site.total), Math.min(least.free, site.free));
+            }
+        }
+        return least;
+    }
+
+    private static UsableSpace ofPart(FailureDomains domains, VolumeKind kind) {
         Spread spread = domains.spread(kind);
         List<Disk> disks = domains.within(kind.sites()).serving();
         int members = Math.min(

@@ -4,15 +4,19 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
-import io.coffer.common.cluster.Sites;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.VolumeId;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Chooses volumes for new extents from one cluster map. The candidates are computed once for each policy, so the cost of a choice
@@ -27,7 +31,7 @@ public final class VolumePlacement {
      *
      * @param refused volumes that must not get it, such as those that have failed it already
      * @param avoided members that take no writes now, whatever the map says
-     * @param wholeOnly whether every member has to take it
+     * @param wholeOnly whether every member has to take it, except those of asynchronous sites
      */
     public record Request(
             String policy, Predicate<Volume> refused, Predicate<Member.Location> avoided, boolean wholeOnly) {}
@@ -39,7 +43,20 @@ public final class VolumePlacement {
      * @param spared the other volumes whose members all take writes
      * @param withQuorum enough members take writes, and the others can catch up; this includes the other two
      */
-    private record Candidates(VolumeRotation preferred, VolumeRotation spared, VolumeRotation withQuorum) {}
+    private record Candidates(Rotation preferred, Rotation spared, Rotation withQuorum) {}
+
+    /** Volumes of equal rank, of which the {@link RestingVolumes} come last. */
+    private record Rotation(VolumeRotation volumes, Set<VolumeId> resting) {
+        static Rotation of(ClusterMap map, List<Volume> volumes) {
+            return new Rotation(new VolumeRotation(map, volumes), RestingVolumes.among(map, volumes));
+        }
+
+        Optional<Volume> next(long turn, long nowMillis, Predicate<Volume> fits) {
+            Optional<Volume> active =
+                    volumes.next(turn, nowMillis, volume -> !resting.contains(volume.id()) && fits.test(volume));
+            return active.isPresent() || resting.isEmpty() ? active : volumes.next(turn, nowMillis, fits);
+        }
+    }
 
     public VolumePlacement(ClusterMap map) {
         this.map = map;
@@ -60,8 +77,8 @@ public final class VolumePlacement {
      */
     public Optional<Volume> choose(Request request, long turn, long nowMillis) {
         Candidates candidates = byPolicy.computeIfAbsent(request.policy(), this::candidates);
-        Predicate<Volume> isWhole =
-                volume -> fits(volume, request, volume.scheme().width());
+        Predicate<Volume> isWhole = volume ->
+                !request.refused().test(volume) && isWhole(volume, writableSlots(map, volume, request.avoided()));
         Optional<Volume> whole = candidates
                 .preferred()
                 .next(turn, nowMillis, isWhole)
@@ -74,11 +91,12 @@ public final class VolumePlacement {
                 .next(
                         turn,
                         nowMillis,
-                        volume -> fits(volume, request, volume.scheme().writeQuorum()));
+                        volume -> !request.refused().test(volume)
+                                && volume.scheme().isWriteQuorum(writableSlots(map, volume, request.avoided())));
     }
 
-    private boolean fits(Volume volume, Request request, int members) {
-        return !request.refused().test(volume) && writableMembers(map, volume, request.avoided()) >= members;
+    private static boolean isWhole(Volume volume, IntPredicate writable) {
+        return IntStream.range(0, volume.members().size()).allMatch(writable.or(volume.scheme()::isAsync));
     }
 
     private Candidates candidates(String policy) {
@@ -89,26 +107,25 @@ public final class VolumePlacement {
             if (volume.state() != Volume.State.OPEN || !volume.policy().equals(policy) || !isInItsSites(map, volume)) {
                 continue;
             }
-            int writable = writableMembers(map, volume, place -> false);
-            if (writable == volume.scheme().width()) {
+            IntPredicate writable = writableSlots(map, volume, place -> false);
+            if (isWhole(volume, writable)) {
                 (isSpared(map, volume) ? spared : preferred).add(volume);
             }
-            if (writable >= volume.scheme().writeQuorum()) {
+            if (volume.scheme().isWriteQuorum(writable)) {
                 withQuorum.add(volume);
             }
         }
-        return new Candidates(
-                new VolumeRotation(map, preferred),
-                new VolumeRotation(map, spared),
-                new VolumeRotation(map, withQuorum));
+        return new Candidates(Rotation.of(map, preferred), Rotation.of(map, spared), Rotation.of(map, withQuorum));
     }
 
     /** It isn't while a member's node has a location in another site. */
     private static boolean isInItsSites(ClusterMap map, Volume volume) {
-        Sites sites = VolumeKind.of(volume).sites();
-        return volume.members().stream()
-                .map(member -> map.nodes().get(member.node()))
-                .allMatch(node -> node == null || sites.include(node));
+        VolumeKind kind = VolumeKind.of(volume);
+        List<VolumeKind> parts = kind.parts();
+        return IntStream.range(0, volume.members().size()).allMatch(slot -> {
+            Node node = map.nodes().get(volume.members().get(slot).node());
+            return node == null || parts.get(kind.partOf(slot)).sites().include(node);
+        });
     }
 
     /** Where no volume takes writes: whether one would if its disks weren't full or read-only. */
@@ -117,10 +134,7 @@ public final class VolumePlacement {
                 .filter(volume ->
                         volume.state() == Volume.State.OPEN && volume.policy().equals(policy))
                 .anyMatch(volume -> isInItsSites(map, volume)
-                        && volume.members().stream()
-                                        .filter(member -> isThere(map, member))
-                                        .count()
-                                >= volume.scheme().writeQuorum());
+                        && volume.scheme().isWriteQuorum(volume.slots(member -> isThere(map, member))));
     }
 
     /**
@@ -158,17 +172,18 @@ public final class VolumePlacement {
         return node != null && node.state() == Node.State.UP && disk != null && disk.state() != Disk.State.FAILED;
     }
 
-    /** Returns 0 if one of the other members is on a nearly full disk. */
-    private static int writableMembers(ClusterMap map, Volume volume, Predicate<Member.Location> avoided) {
-        int writable = 0;
-        for (Member member : volume.members()) {
+    /** Returns no slots if one of the other members is on a nearly full disk. */
+    private static IntPredicate writableSlots(ClusterMap map, Volume volume, Predicate<Member.Location> avoided) {
+        BitSet writable = new BitSet();
+        for (int slot = 0; slot < volume.members().size(); slot++) {
+            Member member = volume.members().get(slot);
             if (takesWrites(map, member.location()) && !avoided.test(member.location())) {
-                writable++;
+                writable.set(slot);
             } else if (map.isNearlyFull(member.disk())) {
-                return 0;
+                return any -> false;
             }
         }
-        return writable;
+        return writable::get;
     }
 
     /** Whether a disk takes writes, as far as the map says. */

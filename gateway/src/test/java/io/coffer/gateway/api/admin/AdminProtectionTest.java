@@ -85,6 +85,9 @@ final class AdminProtectionTest extends AdminFixture {
             'name':'a','large':'ec-8+3'                 | 409 | ClusterTooSmall | ec-8+3 needs 11 disks; there are 6
             'name':'a','large':'ec-4+2','across':'rack' | 409 | ClusterTooSmall | needs 3 racks
             'name':'a','sites':'s,S'                    | 400 | InvalidArgument | no dataserver is in site 'S'; the sites are s
+            'name':'a','large':'s:3,t:ec-4+2'           | 400 | InvalidArgument | 'large': all sites must have copies
+            'name':'a','large':'S3T2','across':'site'   | 400 | InvalidArgument | applies within each site of s:3,t:2
+            'name':'a','large':'s:3,t:2','sites':'s'    | 400 | InvalidArgument | outside the policy's site s
             'name':'a','sites':'s/r'                    | 400 | InvalidArgument | 'sites': 's/r' is not the name of a site
             'name':'a','sites':'s,'                     | 400 | InvalidArgument | 'sites': '' is not the name of a site
             'name':'a','large':'ec-8+3','sites':'s'     | 409 | ClusterTooSmall | in site s, ec-8+3 needs 11 disks
@@ -158,5 +161,24 @@ final class AdminProtectionTest extends AdminFixture {
         assertThat(tooWide.get("satisfied").asBoolean()).isFalse();
         assertThat(tooWide.get("lacks").get(0).asString()).isEqualTo("ec-8+3 needs 11 disks; there are 6");
         assertThat(run("GET", POLICIES + "/none/plan", "").text()).contains("NoSuch");
+    }
+
+    @Test
+    void aSchemeForEachSiteNeedsItsVersionAndItsSites() {
+        String definition = json("{'name':'both','large':'s:3,t:2:async'}");
+        for (int version = 2; version < KnownVersions.DISK_FAULTS; version++) {
+            group.tell(new ClusterCommand.RaiseClusterVersion(version));
+        }
+        assertRefused(
+                run("POST", POLICIES, definition), 409, "UpgradeUnfinished", "schemes for each site need version 6");
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        assertRefused(run("POST", POLICIES, definition), 400, "InvalidArgument", "no dataserver is in site 't'");
+        assertRefused(
+                run("GET", POLICIES + "/S3T2/plan", ""),
+                400,
+                "InvalidArgument",
+                "s:3,t:2: no dataserver is in site 't'");
+        assertRefused(
+                run("PUT", DEFAULT, json("{'policy':'s:3,t:2'}")), 400, "InvalidArgument", "not a policy by itself");
     }
 }

@@ -184,4 +184,55 @@ final class ProtectionPlanTest {
         assertThat(plan.outlook()).isEmpty();
         assertThat(plan.lacks()).hasSize(2).contains("replica-4 across racks needs 4 racks; there are 3");
     }
+
+    private void sites(int hostsInEach, String... sites) {
+        for (int host = 0; host < hostsInEach * sites.length; host++) {
+            dataserver(sites[host % sites.length] + "/rack/host" + host, 2);
+        }
+    }
+
+    private List<String> siteLosses(ProtectionPolicy policy) {
+        return outlook(policy).siteLosses().stream()
+                .map(loss -> "%s %s %s %s".formatted(loss.site(), loss.metadataMajority(), loss.reads(), loss.writes()))
+                .toList();
+    }
+
+    private static ProtectionPolicy perSite(String scheme) {
+        return ProtectionPolicy.of(ProtectionScheme.parseWithSites(scheme));
+    }
+
+    @Test
+    void withTwoSitesTheOneWithTheMajorityOfTheMetadataStopsEverything() {
+        sites(4, "uk", "us");
+        metaservers(3);
+        assertThat(siteLosses(perSite("uk:3,us:2"))).containsExactly("uk false NONE NONE", "us true ALL NONE");
+        assertThat(siteLosses(perSite("uk:3,us:2:async"))).containsExactly("uk false NONE NONE", "us true ALL ALL");
+        assertThat(outlook(perSite("uk:3,us:2")).space().total()).isEqualTo(8 * TIB / 3);
+    }
+
+    @Test
+    void withThreeSitesTheSchemeDecidesWhatALossStops() {
+        sites(6, "a", "b", "c");
+        metaservers(3);
+        assertThat(siteLosses(perSite("a:ec-4+2,b:ec-4+2:async")))
+                .containsExactly("a true ALL_BUT_BACKLOG NONE", "b true ALL ALL", "c true ALL ALL");
+        assertThat(outlook(perSite("a:ec-4+2,b:ec-4+2")).losses().getLast())
+                .extracting(Losses::reads, Losses::writesAsCopies)
+                .containsExactly(1, 0);
+        ProtectionPolicy spread = new ProtectionPolicy(
+                "spread",
+                ProtectionScheme.parse("ec-6+3"),
+                ProtectionScheme.parse("replica-5"),
+                1000,
+                FailureDomain.SITE);
+        assertThat(siteLosses(spread))
+                .containsExactly("a true ALL AS_COPIES", "b true ALL AS_COPIES", "c true ALL AS_COPIES");
+    }
+
+    @Test
+    void aSiteThatIsTooSmallIsNamed() {
+        sites(2, "uk", "us");
+        assertThat(ProtectionPlan.of(map(), perSite("uk:2,us:3"), "replica-1").lacks())
+                .containsExactly("in site us, replica-3 needs 3 disks; there are 2");
+    }
 }

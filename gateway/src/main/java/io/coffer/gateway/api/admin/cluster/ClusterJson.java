@@ -168,6 +168,9 @@ final class ClusterJson {
             @Meaning("Extents that are kept as copies until they can be coded.")
             long standIns,
 
+            @Meaning("The backlog of each site that writes do not wait for.")
+            List<BacklogJson> siteBacklogs,
+
             @Meaning("The size of the disks that have not failed.")
             long totalBytes,
 

@@ -4,9 +4,9 @@ import io.coffer.common.backup.job.BackupHealth;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.GroupSize;
-import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.RepairStatus;
 import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ClusterId;
@@ -196,9 +196,10 @@ final class ClusterOperations {
                 count(now, disk -> map.isDraining(disk.id())),
                 map.volumes().size(),
                 count(map.volumes().values(), volume -> volume.state() == Volume.State.OPEN),
-                count(map.volumes().values(), volume -> isDegraded(map, volume)),
+                count(map.volumes().values(), volume -> !RepairStatus.isHealthy(map, volume)),
                 Spread.crowdedVolumes(map),
                 found.repair().standIns().waiting(),
+                BacklogJson.of(map, found.millis()),
                 found.capacity().totalBytes(),
                 found.capacity().freeBytes(),
                 found.orphans().bytes(),
@@ -212,22 +213,6 @@ final class ClusterOperations {
 
     private static <T> int count(Collection<T> values, java.util.function.Predicate<T> which) {
         return (int) values.stream().filter(which).count();
-    }
-
-    /** Whether a member is behind, or can't be reached. */
-    private static boolean isDegraded(ClusterMap map, Volume volume) {
-        for (Member member : volume.members()) {
-            Node node = map.nodes().get(member.node());
-            Disk disk = map.disks().get(member.disk());
-            if (!member.isCurrent()
-                    || node == null
-                    || node.state() != Node.State.UP
-                    || disk == null
-                    || disk.state() == Disk.State.FAILED) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private ClusterMap map() throws RefusedException, RequestException {

@@ -2,6 +2,7 @@ package io.coffer.gateway.api.admin.storage;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.PerSiteScheme;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -11,10 +12,12 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.durability.Losses;
 import io.coffer.gateway.feature.durability.ProtectionPlan;
 import io.coffer.gateway.feature.durability.ProtectionPlan.Outlook;
+import io.coffer.gateway.feature.durability.SiteLoss;
 import io.coffer.gateway.store.metadata.Protections;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -53,11 +56,23 @@ final class PlanOperations {
             @Nullable Integer nines,
             @Nullable String leastDurable,
             @Nullable List<Losses> losses,
+
+            @Meaning("The effect of each site's loss on the clients of the other sites; empty if there is one site.")
+            @Nullable
+            List<SiteLoss> siteLosses,
+
             @Nullable List<String> notes) {}
 
     Plan ofName(AdminRequest request) throws AdminException, RequestException {
         ClusterMap map = protections.currentMap();
-        return document(map, ProtectionOperations.find(map, request.path("policy")));
+        String typed = request.path("policy");
+        if (!PerSiteScheme.isLike(typed)
+                || map.policies().containsKey(typed.strip().toLowerCase(Locale.ROOT))) {
+            return document(map, ProtectionOperations.find(map, typed));
+        }
+        ProtectionPolicy policy = ProtectionPolicy.of(PolicyDefinition.scheme(typed));
+        PolicyDefinition.requireSitesExist(map, policy);
+        return document(map, policy);
     }
 
     Plan ofDefinition(AdminRequest request) throws AdminException, RequestException {
@@ -89,6 +104,7 @@ final class PlanOperations {
                 outlook.map(one -> (int) -Math.log10(one.annualLoss())).orElse(null),
                 outlook.map(Outlook::leastDurable).orElse(null),
                 outlook.map(Outlook::losses).orElse(null),
+                outlook.map(Outlook::siteLosses).orElse(null),
                 outlook.map(Outlook::notes).orElse(null));
     }
 }

@@ -4,17 +4,20 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.PerSiteScheme;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Sites;
 import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the definition of a protection policy from the body of an admin request, and fills in what it leaves out. */
 final class PolicyDefinition {
@@ -28,11 +31,11 @@ final class PolicyDefinition {
 
     /** @param configured the scheme of large objects if the request names none */
     static ProtectionPolicy read(AdminRequest request, String name, String configured) throws AdminException {
-        ProtectionScheme large =
-                field(request, "large", ProtectionScheme::parse).orElseGet(() -> ProtectionScheme.parse(configured));
+        ProtectionScheme large = field(request, "large", ProtectionScheme::parseWithSites)
+                .orElseGet(() -> ProtectionScheme.parse(configured));
         ProtectionPolicy standard = ProtectionPolicy.of(large);
         ProtectionScheme small =
-                field(request, "small", ProtectionScheme::parse).orElse(standard.small());
+                field(request, "small", ProtectionScheme::parseWithSites).orElse(standard.small());
         long smallBelow = field(request, "smallBelow", DataSize::parse)
                 .map(DataSize::bytes)
                 .orElse(
@@ -42,13 +45,36 @@ final class PolicyDefinition {
         if (smallBelow > MAX_SMALL_BELOW.bytes()) {
             throw AdminException.invalid("'smallBelow' must be at most " + MAX_SMALL_BELOW);
         }
-        return new ProtectionPolicy(
-                name,
-                large,
-                small,
-                smallBelow,
-                field(request, "across", FailureDomain::parse).orElse(null),
-                field(request, "sites", Sites::parse).orElse(Sites.ANY));
+        FailureDomain across = field(request, "across", FailureDomain::parse).orElse(null);
+        Sites sites = field(request, "sites", Sites::parse).orElse(standard.sites());
+        ProtectionPolicy policy = new ProtectionPolicy(name, large, small, smallBelow, across, sites);
+        for (PerSiteScheme scheme : perSite(policy)) {
+            if (across == FailureDomain.SITE) {
+                throw AdminException.invalid(
+                        "'across' applies within each site of " + scheme + ", so it cannot be site");
+            }
+            if (!sites.include(scheme.sites())) {
+                throw AdminException.invalid(scheme + " names a site outside the policy's " + sites.inWords());
+            }
+        }
+        return policy;
+    }
+
+    /** Reads a scheme that may name sites. */
+    static ProtectionScheme scheme(String text) throws AdminException {
+        try {
+            return ProtectionScheme.parseWithSites(text);
+        } catch (IllegalArgumentException e) {
+            throw AdminException.invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Those of a policy's schemes that name sites. */
+    static List<PerSiteScheme> perSite(ProtectionPolicy policy) {
+        return Stream.of(policy.large(), policy.small())
+                .filter(PerSiteScheme.class::isInstance)
+                .map(PerSiteScheme.class::cast)
+                .toList();
     }
 
     /** A policy never changes, so a misspelt site would be missing from it for good. */
@@ -57,9 +83,16 @@ final class PolicyDefinition {
                 .filter(node -> node.role() == Node.Role.DATASERVER)
                 .map(node -> FailureDomains.name(FailureDomain.SITE, node))
                 .collect(Collectors.toCollection(TreeSet::new));
-        for (String site : policy.sites().names()) {
+        for (PerSiteScheme scheme : perSite(policy)) {
+            requireAmong(present, scheme.sites(), scheme.toString());
+        }
+        requireAmong(present, policy.sites(), "'sites'");
+    }
+
+    private static void requireAmong(Set<String> present, Sites sites, String source) throws AdminException {
+        for (String site : sites.names()) {
             if (!present.contains(site)) {
-                throw AdminException.invalid("'sites': no dataserver is in site '" + site + "'; the sites are "
+                throw AdminException.invalid(source + ": no dataserver is in site '" + site + "'; the sites are "
                         + String.join(", ", present));
             }
         }

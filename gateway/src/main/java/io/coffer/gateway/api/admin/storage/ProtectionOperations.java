@@ -79,8 +79,13 @@ final class ProtectionOperations {
         ProtectionPolicy policy = PolicyDefinition.read(request, name, protections.configured());
         requireOffered();
         ClusterMap map = protections.currentMap();
-        if (!policy.sites().isAny() && !map.policies().containsKey(name)) {
-            requireVersion(KnownVersions.PROFILES, "policies for some sites");
+        if (!map.policies().containsKey(name)) {
+            if (!PolicyDefinition.perSite(policy).isEmpty()) {
+                requireVersion(KnownVersions.DISK_FAULTS, "schemes for each site");
+            } else if (!policy.sites().isAny()) {
+                requireVersion(KnownVersions.PROFILES, "policies for some sites");
+            }
+
             PolicyDefinition.requireSitesExist(map, policy);
         }
         requirePossible(map, policy);
@@ -144,6 +149,10 @@ final class ProtectionOperations {
     }
 
     static ProtectionPolicy find(ClusterMap map, String typed) throws AdminException {
+        if (typed.contains(":")) {
+            throw AdminException.invalid(
+                    "a scheme for each site is not a policy by itself: define one with 'coffer admin protection create NAME --large SCHEME'");
+        }
         String name = name(typed, PolicyNames::normalize);
         return map.policy(name).orElseThrow(() -> AdminException.noSuchPolicy(name));
     }

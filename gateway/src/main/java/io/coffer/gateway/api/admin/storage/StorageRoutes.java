@@ -91,7 +91,7 @@ public final class StorageRoutes {
 
     private static List<Route> protection(ProtectionOperations protection, PlanOperations plans) {
         Field[] definition = {
-            Field.name("large", "The scheme of large objects, such as ec-4+2."),
+            Field.name("large", "The scheme of large objects, such as ec-4+2 or uk:3,us:2:async."),
             Field.name("small", "The scheme of small objects."),
             Field.name("smallBelow", "The size below which an object is small."),
             Field.name("across", "The failure domain across which members are spread."),
