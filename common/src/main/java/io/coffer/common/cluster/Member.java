@@ -46,7 +46,13 @@ public record Member(
     }
 
     /** A member that is not rebalancing. */
-    public Member(NodeId node, DiskId disk, long behindSinceMillis, @Nullable Location previous, boolean previousComplete, boolean missedWrites) {
+    public Member(
+            NodeId node,
+            DiskId disk,
+            long behindSinceMillis,
+            @Nullable Location previous,
+            boolean previousComplete,
+            boolean missedWrites) {
         this(node, disk, behindSinceMillis, previous, previousComplete, missedWrites, false);
     }
 
@@ -102,7 +108,7 @@ public record Member(
                 previous != null && previous.disk().equals(moved.disk()) ? moved : previous,
                 previousComplete,
                 missedWrites,
- rebalancing);
+                rebalancing);
     }
 
     /** Whether both members are on the same disk, regardless of whether they are current. */
@@ -119,7 +125,8 @@ public record Member(
             m.setPreviousNode(IdCodec.encode(previous.node()))
                     .setPreviousDisk(IdCodec.encode(previous.disk()))
                     .setPreviousComplete(previousComplete)
-                    .setMissedWrites(missedWrites).setRebalancing(rebalancing);
+                    .setMissedWrites(missedWrites)
+                    .setRebalancing(rebalancing);
         }
         return m.build();
     }
@@ -133,6 +140,7 @@ public record Member(
                         ? new Location(IdCodec.node(m.getPreviousNode()), IdCodec.disk(m.getPreviousDisk()))
                         : null,
                 m.getPreviousComplete(),
-                m.getMissedWrites(), m.getRebalancing());
+                m.getMissedWrites(),
+                m.getRebalancing());
     }
 }

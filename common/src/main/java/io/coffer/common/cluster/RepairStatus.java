@@ -59,7 +59,8 @@ public record RepairStatus(
     /** Whether all members of a volume answer and need no repair. */
     public static boolean isHealthy(ClusterMap map, Volume volume) {
         return IntStream.range(0, volume.members().size())
-                .allMatch(volume.slots(member -> map.answers(member.location())).and(slot -> !needsRepair(map, volume, slot)));
+                .allMatch(volume.slots(member -> map.answers(member.location()))
+                        .and(slot -> !needsRepair(map, volume, slot)));
     }
 
     /** Whether a slot is behind for another reason than an asynchronous site or rebalancing. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+
 /**
  * Decides from the cluster map whether a volume is beyond repair. Only disks that an operator has declared lost count as lost: every other disk
  * is assumed to return with its chunks, however long it has been away.
@@ -23,7 +24,8 @@ public final class VolumeLoss {
         if (scheme.readQuorum() == 1) {
             return !scheme.isReadQuorum(left);
         }
-        IntPredicate complete = volume.slots(hasPrevious.or(Member::isCurrent).or(member -> !map.answers(member.location())));
+        IntPredicate complete =
+                volume.slots(hasPrevious.or(Member::isCurrent).or(member -> !map.answers(member.location())));
         IntPredicate intact = volume.slots(member -> !member.isBehindFromTheStart());
         return !scheme.isAlwaysReadable(left.and(complete), left.and(intact));
     }
@@ -35,7 +37,9 @@ public final class VolumeLoss {
 
     /** The disks of a volume that do not answer, but may return. */
     public static List<Member.Location> absentDisks(ClusterMap map, Volume volume) {
-        return places(volume).filter(place -> !map.answers(place) && !map.isAbandoned(place)).toList();
+        return places(volume)
+                .filter(place -> !map.answers(place) && !map.isAbandoned(place))
+                .toList();
     }
 
     private static Stream<Member.Location> places(Volume volume) {

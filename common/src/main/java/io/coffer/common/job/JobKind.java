@@ -35,8 +35,7 @@ public enum JobKind {
     JOB_REPORTS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the status of the jobs of a process."),
     KEY_USAGE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the last use of access keys."),
     LIFECYCLE(Ownership.LEADER, Pause.ALLOWED, "entries", "Applies the lifecycle rules of buckets."),
-    MEMBER_REPLACEMENT(
-            Ownership.LEADER, Pause.REFUSED, "", "Assigns new disks to volumes for repair and drains."),
+    MEMBER_REPLACEMENT(Ownership.LEADER, Pause.REFUSED, "", "Assigns new disks to volumes for repair and drains."),
     METADATA_COPIES(
             Ownership.EVERY_PROCESS,
             Pause.REFUSED,
@@ -58,7 +57,11 @@ public enum JobKind {
             Ownership.LEADER, Pause.ALLOWED, "disks", "Scans all disks for orphan chunks, and deletes or holds them."),
     PACKING(Ownership.SHARE, Pause.ALLOWED, "", "Packs small objects into erasure-coded extents."),
     PART_RELEASE(Ownership.LEADER, Pause.ALLOWED, "", "Releases the parts of deleted objects and aborted uploads."),
-    REBALANCE(Ownership.LEADER, Pause.ALLOWED, "bytes", "Moves volume members to emptier disks and wider failure domains."),
+    REBALANCE(
+            Ownership.LEADER,
+            Pause.ALLOWED,
+            "bytes",
+            "Moves volume members to emptier disks and wider failure domains."),
     RECLAIM(Ownership.LEADER, Pause.ALLOWED, "", "Deletes the chunks of deleted data."),
     REGISTRATION(
             Ownership.EVERY_PROCESS,

@@ -20,7 +20,7 @@ public final class ValueNames {
     public static final String DELIVERY_PURGES = listed("delivery-purges");
     public static final String HELD_ORPHANS = listed("held-orphans");
     public static final String LOST_VOLUMES = listed("lost-volumes");
-public static final String BACKUP_JOBS = listed("backup-jobs");
+    public static final String BACKUP_JOBS = listed("backup-jobs");
     public static final String BACKUP_NOTES = listed("backup-notes");
     public static final String BACKUP_MARKS = listed("backup-marks");
     public static final String REBALANCE_PREFERENCE = listed("rebalance-preference");

@@ -53,7 +53,9 @@ final class DiskFill {
     }
 
     List<DiskId> emptiestFirst() {
-        return total.keySet().stream().sorted(Comparator.comparingDouble(this::of)).toList();
+        return total.keySet().stream()
+                .sorted(Comparator.comparingDouble(this::of))
+                .toList();
     }
 
     long totalBytes(DiskId disk) {

@@ -79,7 +79,8 @@ public final class DrainForecast {
     }
 
     private void place(Slot slot) {
-        Spread spread = spreads.computeIfAbsent(VolumeKind.of(slot.volume()), domains::spread).at(slot.index());
+        Spread spread = spreads.computeIfAbsent(VolumeKind.of(slot.volume()), domains::spread)
+                .at(slot.index());
         List<DiskId> members = planned.computeIfAbsent(
                 slot.volume().id(), _ -> new ArrayList<>(slot.volume().disks()));
         DiskId leaving = slot.member().disk();

@@ -56,7 +56,9 @@ public final class MemberSizes {
 
     /** The recent rate at which all dataservers fill members. */
     long filledBytesPerSecond() {
-        return statuses.values().stream().mapToLong(status -> status.repair().bytesPerSecond()).sum();
+        return statuses.values().stream()
+                .mapToLong(status -> status.repair().bytesPerSecond())
+                .sum();
     }
 
     /** The bytes that a disk holds of a volume; none if the disk has not reported. */

@@ -87,9 +87,14 @@ public final class RebalancePlan {
         }
         fills.forEach((id, planned) -> {
             DiskStatus status = sizes.status(id).orElseThrow();
-            Disk disk = Objects.requireNonNull(map.disks().get(id)).withReport(status.state(), status.totalBytes(), status.freeBytes());
-            disks.add(new Outcome(disk, 1 - disk.freeFraction(), planned,
-                    in.getOrDefault(id, 0L) + arriving(id).bytes(), out.getOrDefault(id, 0L) + leaving(id).bytes()));
+            Disk disk = Objects.requireNonNull(map.disks().get(id))
+                    .withReport(status.state(), status.totalBytes(), status.freeBytes());
+            disks.add(new Outcome(
+                    disk,
+                    1 - disk.freeFraction(),
+                    planned,
+                    in.getOrDefault(id, 0L) + arriving(id).bytes(),
+                    out.getOrDefault(id, 0L) + leaving(id).bytes()));
         });
         repairRuns = UnsettledMember.of(map).stream().anyMatch(member -> isBeingFilled(map, member));
         bytesPerSecond = arriving.isEmpty() || repairRuns ? 0 : sizes.filledBytesPerSecond();
@@ -98,7 +103,10 @@ public final class RebalancePlan {
     /** Repair that lacks sources or room takes no bandwidth, and rebalancing may even make room for it. */
     private static boolean isBeingFilled(ClusterMap map, UnsettledMember unsettled) {
         Disk disk = map.disks().get(unsettled.member().disk());
-        return unsettled.spare() >= 0 && map.answers(unsettled.member().location()) && disk != null && disk.state() == Disk.State.HEALTHY;
+        return unsettled.spare() >= 0
+                && map.answers(unsettled.member().location())
+                && disk != null
+                && disk.state() == Disk.State.HEALTHY;
     }
 
     /** The moves that have not begun. Those of one volume are valid only in this order. */
@@ -141,7 +149,10 @@ public final class RebalancePlan {
         if (bytesPerSecond > 0) {
             return Math.ceilDiv(leftBytes(), bytesPerSecond);
         }
-        long busiest = disks.stream().mapToLong(disk -> disk.incomingBytes() + disk.outgoingBytes()).max().orElse(0);
+        long busiest = disks.stream()
+                .mapToLong(disk -> disk.incomingBytes() + disk.outgoingBytes())
+                .max()
+                .orElse(0);
         return Math.ceilDiv(busiest, ASSUMED_BYTES_PER_SECOND);
     }
 

@@ -68,11 +68,11 @@ public final class RebalancePlanner {
         choice.usable().forEach(disk -> usable.put(disk.id(), disk));
         for (Volume volume : new TreeMap<>(map.volumes()).values()) {
             choice.count(volume.members());
-            if (usable.keySet().containsAll(volume.disks())
-                    && RepairStatus.isHealthy(map, volume)) {
+            if (usable.keySet().containsAll(volume.disks()) && RepairStatus.isHealthy(map, volume)) {
                 PlannedVolume planned = new PlannedVolume(volume, choice, room.memberBytes(volume));
                 volumes.add(planned);
-                planned.disks.forEach(disk -> onDisk.computeIfAbsent(disk, _ -> new ArrayList<>()).add(planned));
+                planned.disks.forEach(disk ->
+                        onDisk.computeIfAbsent(disk, _ -> new ArrayList<>()).add(planned));
             }
         }
     }
@@ -98,7 +98,9 @@ public final class RebalancePlanner {
         for (int before = -1; before < moves.size(); ) {
             before = moves.size();
             for (PlannedVolume volume : volumes) {
-                respreading.of(volume).ifPresent(swap -> add(volume, swap.index(), swap.disk(), RebalancePlan.Reason.SPREAD));
+                respreading
+                        .of(volume)
+                        .ifPresent(swap -> add(volume, swap.index(), swap.disk(), RebalancePlan.Reason.SPREAD));
             }
         }
     }
@@ -114,7 +116,8 @@ public final class RebalancePlanner {
                 List<DiskId> order = fill.emptiestFirst();
                 for (int next = 0; next < order.size() && !moved; next++) {
                     DiskId target = order.get(next);
-                    moved = !done.contains(target) && moveTo(Objects.requireNonNull(usable.get(target)), order.reversed(), mayCrowd);
+                    moved = !done.contains(target)
+                            && moveTo(Objects.requireNonNull(usable.get(target)), order.reversed(), mayCrowd);
                     if (!moved) {
                         done.add(target);
                     }

@@ -79,7 +79,10 @@ final class Respreading {
     }
 
     private boolean keepsBalance(DiskId source, DiskId target, long bytes) {
-        return bytes == 0 || !fill.knows(source) || !fill.knows(target) || fill.after(target, bytes) <= fill.after(source, -bytes) + excess;
+        return bytes == 0
+                || !fill.knows(source)
+                || !fill.knows(target)
+                || fill.after(target, bytes) <= fill.after(source, -bytes) + excess;
     }
 
     /** Returns the lowest crowding that the usable disks allow. Volumes that already reach it need no search. */

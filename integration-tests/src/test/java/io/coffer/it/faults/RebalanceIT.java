@@ -49,7 +49,8 @@ class RebalanceIT {
             Path parent = Files.createDirectory(directory.resolve("disk-" + disks.size()));
             disks.add(LoopFileSystem.make(LoopFileSystem.Kind.EXT4, parent, size));
         }
-        return StoreProcess.start(disks.stream().map(disk -> disk.root().resolve("store")).toList(), CODED);
+        return StoreProcess.start(
+                disks.stream().map(disk -> disk.root().resolve("store")).toList(), CODED);
     }
 
     private static Store client(StoreProcess process) {
@@ -57,15 +58,22 @@ class RebalanceIT {
     }
 
     private static JsonNode ask(Store store, String method, String route) {
-        return JsonMapper.shared().readTree(store.admin(method, "/v1/" + route).send().text());
+        return JsonMapper.shared()
+                .readTree(store.admin(method, "/v1/" + route).send().text());
     }
 
     private static JsonNode awaitRebalance(Store store, Predicate<JsonNode> condition) {
-        return Awaitility.await().atMost(SOON).pollInterval(Duration.ofSeconds(1)).until(() -> ask(store, "GET", "rebalance"), condition);
+        return Awaitility.await()
+                .atMost(SOON)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> ask(store, "GET", "rebalance"), condition);
     }
 
     private static double movedBytes(Store store) {
-        return store.adminRequest("GET", "/metrics").send().text().lines()
+        return store.adminRequest("GET", "/metrics")
+                .send()
+                .text()
+                .lines()
                 .filter(line -> line.startsWith("coffer_rebalance_moved_bytes_total"))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
                 .findFirst()
@@ -74,10 +82,17 @@ class RebalanceIT {
 
     /** The bytes that the disks below the mean lack. */
     private static double necessaryBytes(JsonNode disks) {
-        double total = disks.valueStream().mapToDouble(disk -> disk.path("totalBytes").asLong()).sum();
-        double free = disks.valueStream().mapToDouble(disk -> disk.path("freeBytes").asLong()).sum();
+        double total = disks.valueStream()
+                .mapToDouble(disk -> disk.path("totalBytes").asLong())
+                .sum();
+        double free = disks.valueStream()
+                .mapToDouble(disk -> disk.path("freeBytes").asLong())
+                .sum();
         return disks.valueStream()
-                .mapToDouble(disk -> Math.max(0, disk.path("freeBytes").asLong() - free / total * disk.path("totalBytes").asLong()))
+                .mapToDouble(disk -> Math.max(
+                        0,
+                        disk.path("freeBytes").asLong()
+                                - free / total * disk.path("totalBytes").asLong()))
                 .sum();
     }
 
@@ -90,36 +105,53 @@ class RebalanceIT {
             bucket = store.newBucket();
             ask(store, "POST", "jobs/rebalance/pause");
             KnownObjects objects = new KnownObjects(store, bucket);
-            Awaitility.await().atMost(SOON).pollInSameThread().pollInterval(Duration.ofMillis(50)).until(() -> {
-                try {
-                    objects.put("object-" + objects.totalBytes(), 1 << 20);
-                    return false;
-                } catch (S3Exception e) {
-                    assertThat(e.statusCode()).isEqualTo(507);
-                    return true;
-                }
-            });
+            Awaitility.await()
+                    .atMost(SOON)
+                    .pollInSameThread()
+                    .pollInterval(Duration.ofMillis(50))
+                    .until(() -> {
+                        try {
+                            objects.put("object-" + objects.totalBytes(), 1 << 20);
+                            return false;
+                        } catch (S3Exception e) {
+                            assertThat(e.statusCode()).isEqualTo(507);
+                            return true;
+                        }
+                    });
             process.stop();
         }
         try (StoreProcess process = startWithMore(256, 384, 512);
                 Store store = client(process)) {
-            Awaitility.await().atMost(SOON).until(() -> ask(store, "GET", "status").path("redundancy").asString().equals("WHOLE"));
-            JsonNode paused = awaitRebalance(store, status -> status.path("plannedMoves").asInt() > 0);
+            Awaitility.await()
+                    .atMost(SOON)
+                    .until(() -> ask(store, "GET", "status")
+                            .path("redundancy")
+                            .asString()
+                            .equals("WHOLE"));
+            JsonNode paused =
+                    awaitRebalance(store, status -> status.path("plannedMoves").asInt() > 0);
             assertThat(paused.path("state").asString()).isEqualTo("PAUSED");
             assertThat(movedBytes(store)).isZero();
             double necessary = necessaryBytes(ask(store, "GET", "disks").path("items"));
 
             ask(store, "POST", "jobs/rebalance/resume");
             JsonNode end = awaitRebalance(store, status -> {
-                assertThat(ask(store, "GET", "status").path("redundancy").asString()).isEqualTo("WHOLE");
-                return status.path("state").asString().equals("BALANCED") && status.path("imbalance").asInt() <= 5;
+                assertThat(ask(store, "GET", "status").path("redundancy").asString())
+                        .isEqualTo("WHOLE");
+                return status.path("state").asString().equals("BALANCED")
+                        && status.path("imbalance").asInt() <= 5;
             });
             double moved = movedBytes(store);
-            System.out.printf("RebalanceIT: moved %.0f bytes of %.0f necessary and %s previewed, to %s points%n",
+            System.out.printf(
+                    "RebalanceIT: moved %.0f bytes of %.0f necessary and %s previewed, to %s points%n",
                     moved, necessary, paused.path("leftBytes"), end.path("imbalance"));
             assertThat(moved / necessary).isBetween(0.8, 1.2);
 
-            JsonNode page = JsonMapper.shared().readTree(store.admin("POST", "/v1/verify").body("{\"bucket\":\"" + bucket + "\"}").send().text());
+            JsonNode page = JsonMapper.shared()
+                    .readTree(store.admin("POST", "/v1/verify")
+                            .body("{\"bucket\":\"" + bucket + "\"}")
+                            .send()
+                            .text());
             assertThat(page.path("counts").path("whole").asInt()).isPositive();
             assertThat(page.path("objects")).isEmpty();
             Awaitility.await().during(Duration.ofSeconds(15)).atMost(SOON).until(() -> movedBytes(store) == moved);

@@ -29,11 +29,14 @@ final class Balancing {
     /** No move brings more members together in racks, or on hosts, unless it separates some at the other level. */
     void check() {
         for (Volume volume : cluster.metadata.map().volumes().values()) {
-            List<Member> moving = volume.members().stream().filter(member -> member.previous() != null).toList();
+            List<Member> moving = volume.members().stream()
+                    .filter(member -> member.previous() != null)
+                    .toList();
             for (Member member : moving) {
                 if (member.rebalancing() && seen.add(new Move(volume.id(), member)) && moving.size() == 1) {
                     cluster.network.tally.saw(Tally.Seen.REBALANCED);
-                    long racks = addedNeighbours(volume, member, node -> cluster.node(node).rack());
+                    long racks = addedNeighbours(
+                            volume, member, node -> cluster.node(node).rack());
                     long hosts = addedNeighbours(volume, member, node -> node);
                     if (racks > 0 && hosts >= 0 || hosts > 0 && racks >= 0) {
                         throw new AssertionError("rebalancing has narrowed the spread of " + volume);
@@ -73,7 +76,8 @@ final class Balancing {
             cluster.network.time.advance(Limits.CLOSED_BEFORE_MOVE);
             cluster.rebalance();
             if (wasHealthy && cluster.version >= KnownVersions.DISK_FAULTS && !cluster.isHealthy()) {
-                throw new AssertionError("rebalancing has made a healthy cluster degraded: " + UnsettledMember.of(cluster.metadata.map()));
+                throw new AssertionError("rebalancing has made a healthy cluster degraded: "
+                        + UnsettledMember.of(cluster.metadata.map()));
             }
             round.run();
             quiet = before.equals(cluster.metadata.map().volumes()) ? quiet + 1 : 0;

@@ -72,7 +72,7 @@ final class RepairRun implements AutoCloseable {
         for (int phase = 0; phase < PHASES; phase++) {
             troubles = 30 << random.nextInt(4);
             cluster.slowSpells.begin();
-shortages.begin();
+            shortages.begin();
             network.chaos = true;
             for (int event = 0; event < EVENTS; event++) {
                 pauses = 0;

@@ -71,7 +71,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
     final MemoryMetadata metadata;
     final Bucket bucket;
     final Ledger ledger;
-final SlowSpells slowSpells = new SlowSpells(this);
+    final SlowSpells slowSpells = new SlowSpells(this);
     final List<SimulatedNode> nodes = new ArrayList<>();
 
     private final Map<NodeId, SimulatedNode> nodesById = new HashMap<>();
@@ -106,8 +106,8 @@ final SlowSpells slowSpells = new SlowSpells(this);
         bucket = found();
         ledger = new Ledger(metadata, bucket, policy);
         Interceptor forgetful = (call, proceed) -> CompletableFuture.completedFuture(new BehindReply(List.of()));
-        Interceptor notCreating = (call, proceed) ->
-                CompletableFuture.completedFuture(new VolumeReply(((VolumeCommand.CreateVolume) call.message()).volume()));
+        Interceptor notCreating = (call, proceed) -> CompletableFuture.completedFuture(
+                new VolumeReply(((VolumeCommand.CreateVolume) call.message()).volume()));
         metadata.intercept(Interceptor.unavailable()
                 .when(call -> !network.call(network.metaservers))
                 .andThen(Interceptor.losingAnswers().when(call -> call.isCommand() && network.happens(25)))
@@ -216,9 +216,12 @@ final SlowSpells slowSpells = new SlowSpells(this);
         } else {
             for (VolumeKind kind : policy.kinds()) {
                 int open = (int) metadata.map().volumes().values().stream()
-                        .filter(volume -> volume.state() == Volume.State.OPEN && VolumeKind.of(volume).equals(kind))
+                        .filter(volume -> volume.state() == Volume.State.OPEN
+                                && VolumeKind.of(volume).equals(kind))
                         .count();
-                for (Volume volume : open < FEW_VOLUMES ? VolumePlan.missing(metadata.map(), kind, FEW_VOLUMES - open) : List.<Volume>of()) {
+                for (Volume volume : open < FEW_VOLUMES
+                        ? VolumePlan.missing(metadata.map(), kind, FEW_VOLUMES - open)
+                        : List.<Volume>of()) {
                     metadata.tell(new VolumeCommand.CreateVolume(volume));
                 }
             }

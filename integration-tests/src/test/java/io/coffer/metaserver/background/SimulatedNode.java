@@ -91,7 +91,9 @@ final class SimulatedNode extends SimulatedNetwork.Host {
         List<DiskStatus> statuses = new ArrayList<>();
         for (SimulatedChunks.Content disk : disks) {
             int waiting = statuses.isEmpty() ? waitingChunks() : 0;
-            statuses.add(disk.status().withAccessMicros(cluster.slowSpells.accessMicros(disk.id)).withRepair(new RepairReport(0, waiting, List.of())));
+            statuses.add(disk.status()
+                    .withAccessMicros(cluster.slowSpells.accessMicros(disk.id))
+                    .withRepair(new RepairReport(0, waiting, List.of())));
         }
         return statuses;
     }

@@ -1,12 +1,14 @@
 package io.coffer.metaserver.background;
 
-import io.coffer.common.id.DiskId;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.id.DiskId;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** Makes disks slow for a phase of a run, so that all other faults also meet readers and writers that avoid disks. */
 final class SlowSpells {
     private static final long USUAL_MICROS = 8000;
@@ -60,6 +62,10 @@ final class SlowSpells {
     }
 
     private List<DiskId> marked() {
-        return cluster.nodes.stream().flatMap(node -> node.statuses().stream()).map(DiskStatus::disk).filter(cluster.metadata.map()::isSlow).toList();
+        return cluster.nodes.stream()
+                .flatMap(node -> node.statuses().stream())
+                .map(DiskStatus::disk)
+                .filter(cluster.metadata.map()::isSlow)
+                .toList();
     }
 }

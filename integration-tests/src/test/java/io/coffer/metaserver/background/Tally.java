@@ -17,7 +17,7 @@ final class Tally {
         PACKED,
         LATE_COMMIT,
         DISK_MARKED_SLOW,
-DISK_LOST,
+        DISK_LOST,
         NODE_LOST,
         OLD_IMAGE,
         CHUNK_DAMAGED,

@@ -148,7 +148,9 @@ public final class Background implements Closeable, Measured {
                         new MemberReplacer(calls, groups, disks, ticker),
                         busy,
                         pace.volumes()),
-                Job.of(JobKind.REBALANCE, rebalancer, pace.volumes().dividedBy(2), pace.volumes()).resting(Limits.REBALANCE_REST).reporting(rebalancer::progress),
+                Job.of(JobKind.REBALANCE, rebalancer, pace.volumes().dividedBy(2), pace.volumes())
+                        .resting(Limits.REBALANCE_REST)
+                        .reporting(rebalancer::progress),
                 Job.of(JobKind.DISK_REMOVAL, new ReplacedDisks(calls, groups), busy, pace.volumes()),
                 Job.of(
                         JobKind.DISK_REPORTS,

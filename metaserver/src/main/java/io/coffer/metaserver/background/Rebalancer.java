@@ -48,7 +48,8 @@ final class Rebalancer implements Step, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(Rebalancer.class);
 
     private final MetricSet metrics = new MetricSet();
-    private final LongAdder movedBytes = metrics.counter("coffer.rebalance.moved.bytes", "Bytes of the volume members whose moves rebalancing has begun");
+    private final LongAdder movedBytes = metrics.counter(
+            "coffer.rebalance.moved.bytes", "Bytes of the volume members whose moves rebalancing has begun");
     private final Calls calls;
     private final Groups groups;
     private final DiskReporter.Statuses statuses;
@@ -60,15 +61,26 @@ final class Rebalancer implements Step, Measured {
     private long begunBytes;
 
     /** @param policies the names of the configured protection policies */
-    Rebalancer(Calls calls, Groups groups, DiskReporter.Statuses statuses, Ticker ticker, Supplier<List<String>> policies) {
+    Rebalancer(
+            Calls calls,
+            Groups groups,
+            DiskReporter.Statuses statuses,
+            Ticker ticker,
+            Supplier<List<String>> policies) {
         this.calls = calls;
         this.groups = groups;
         this.statuses = statuses;
         this.policies = policies;
         this.closed = new ClosedVolumes(ticker);
         gauge("coffer.rebalance.left.bytes", "Bytes that rebalancing has yet to move", RebalancePlan::leftBytes);
-        gauge("coffer.rebalance.moving.members", "Volume members that rebalancing is moving now", plan -> plan.moving().members());
-        gauge("coffer.rebalance.imbalance.ratio", "The used part of the fullest disk minus that of the emptiest", RebalancePlan::imbalance);
+        gauge(
+                "coffer.rebalance.moving.members",
+                "Volume members that rebalancing is moving now",
+                plan -> plan.moving().members());
+        gauge(
+                "coffer.rebalance.imbalance.ratio",
+                "The used part of the fullest disk minus that of the emptiest",
+                RebalancePlan::imbalance);
     }
 
     private void gauge(String name, String description, ToDoubleFunction<RebalancePlan> value) {
@@ -113,7 +125,9 @@ final class Rebalancer implements Step, Measured {
         for (RebalancePlan.Move move : next(plan, new DiskRoom(map, sizes))) {
             Volume volume = move.volume();
             VolumeKind kind = VolumeKind.of(volume);
-            if (move.reason() == RebalancePlan.Reason.SPREAD || isUnneeded.test(volume) || closed.isClosedFor(volume, Limits.CLOSED_BEFORE_MOVE)) {
+            if (move.reason() == RebalancePlan.Reason.SPREAD
+                    || isUnneeded.test(volume)
+                    || closed.isClosedFor(volume, Limits.CLOSED_BEFORE_MOVE)) {
                 begin(move, byBytes);
             } else if (volume.state() == Volume.State.OPEN) {
                 if (canClose.computeIfAbsent(kind, _ -> VolumePlan.hasRoomForOne(map, kind))) {
@@ -137,11 +151,14 @@ final class Rebalancer implements Step, Measured {
         for (RebalancePlan.Move move : plan.moves()) {
             Traffic one = new Traffic(1, move.bytes());
             List<DiskId> disks = List.of(move.from(), move.to().id());
-            disks.forEach(disk -> busy.computeIfAbsent(disk, _ -> plan.arriving(disk).plus(plan.leaving(disk))));
+            disks.forEach(
+                    disk -> busy.computeIfAbsent(disk, _ -> plan.arriving(disk).plus(plan.leaving(disk))));
             if (seen.add(move.volume().id())
                     && next.size() < Limits.MOVES_PER_STEP
                     && move.volume().isOnTrack()
-                    && disks.stream().allMatch(disk -> isWithinLimits(busy.getOrDefault(disk, Traffic.NONE).plus(one)))
+                    && disks.stream()
+                            .allMatch(disk -> isWithinLimits(
+                                    busy.getOrDefault(disk, Traffic.NONE).plus(one)))
                     && room.fits(move.to(), move.bytes())) {
                 disks.forEach(disk -> busy.merge(disk, one, Traffic::plus));
                 room.reserve(move.to().id(), move.bytes());
@@ -162,14 +179,23 @@ final class Rebalancer implements Step, Measured {
         Volume volume = move.volume();
         Disk target = move.to();
         List<Member> members = new ArrayList<>(volume.members());
-        members.set(move.index(), isMarked
-                ? members.get(move.index()).rebalancedTo(new Member.Location(target.node(), target.id()))
-                : new Member(target.node(), target.id()));
-        if (WantedVolumes.update(calls, new Volume(volume.id(), volume.epoch(), volume.policy(), volume.scheme(), volume.state(), members))) {
+        members.set(
+                move.index(),
+                isMarked
+                        ? members.get(move.index()).rebalancedTo(new Member.Location(target.node(), target.id()))
+                        : new Member(target.node(), target.id()));
+        if (WantedVolumes.update(
+                calls,
+                new Volume(volume.id(), volume.epoch(), volume.policy(), volume.scheme(), volume.state(), members))) {
             movedBytes.add(move.bytes());
             begunBytes += move.bytes();
-            LOG.info("volume {}: member {} of {} bytes is rebalanced from disk {} to disk {}",
-                    volume.id().value(), move.index(), move.bytes(), move.from(), target.id());
+            LOG.info(
+                    "volume {}: member {} of {} bytes is rebalanced from disk {} to disk {}",
+                    volume.id().value(),
+                    move.index(),
+                    move.bytes(),
+                    move.from(),
+                    target.id());
         }
     }
 }

@@ -70,7 +70,9 @@ final class RebalancePlannerTest {
             topology.node(node, "site/rack0/host" + node, 0);
         }
         int disk = 10 * node + number;
-        topology.disks.put(disk, new Disk(Topology.disk(disk), topology.member(disk).node(), "/d", Disk.State.HEALTHY, size, size));
+        topology.disks.put(
+                disk,
+                new Disk(Topology.disk(disk), topology.member(disk).node(), "/d", Disk.State.HEALTHY, size, size));
     }
 
     /** Brings the map's free bytes up to date, and returns what the dataservers would report. */
@@ -79,21 +81,27 @@ final class RebalancePlannerTest {
         strays.forEach((disk, left) -> held.put(disk, new HashMap<>(left)));
         for (Volume volume : topology.volumes.values()) {
             long size = bytes.getOrDefault(volume.id(), 0L);
-            volume.disks().forEach(disk -> held.computeIfAbsent(disk, _ -> new HashMap<>()).put(volume.id(), new MemberBytes(size, size)));
+            volume.disks()
+                    .forEach(disk -> held.computeIfAbsent(disk, _ -> new HashMap<>())
+                            .put(volume.id(), new MemberBytes(size, size)));
         }
         List<DiskStatus> statuses = new ArrayList<>();
         topology.disks.replaceAll((_, disk) -> {
             Map<VolumeId, MemberBytes> members = held.getOrDefault(disk.id(), Map.of());
-            long used = members.values().stream().mapToLong(MemberBytes::occupied).sum();
+            long used =
+                    members.values().stream().mapToLong(MemberBytes::occupied).sum();
             long free = disk.totalBytes() - used;
-            statuses.add(new DiskStatus(disk.id(), "", disk.state(), disk.totalBytes(), free, used, 1, "").withMembers(members));
+            statuses.add(new DiskStatus(disk.id(), "", disk.state(), disk.totalBytes(), free, used, 1, "")
+                    .withMembers(members));
             return disk.withReport(disk.state(), disk.totalBytes(), free);
         });
         return new MemberSizes(statuses);
     }
 
     private DoubleSummaryStatistics fills() {
-        return topology.disks.values().stream().mapToDouble(disk -> 1 - disk.freeFraction()).summaryStatistics();
+        return topology.disks.values().stream()
+                .mapToDouble(disk -> 1 - disk.freeFraction())
+                .summaryStatistics();
     }
 
     private RebalancePlan plan() {
@@ -104,8 +112,11 @@ final class RebalancePlannerTest {
     /** The bytes that the disks below the mean lack. */
     private double necessaryBytes() {
         report();
-        double mean = 1 - topology.disks.values().stream().mapToDouble(Disk::freeBytes).sum()
-                / topology.disks.values().stream().mapToDouble(Disk::totalBytes).sum();
+        double mean = 1
+                - topology.disks.values().stream().mapToDouble(Disk::freeBytes).sum()
+                        / topology.disks.values().stream()
+                                .mapToDouble(Disk::totalBytes)
+                                .sum();
         return topology.disks.values().stream()
                 .mapToDouble(disk -> Math.max(0, disk.freeBytes() - (1 - mean) * disk.totalBytes()))
                 .sum();
@@ -127,7 +138,8 @@ final class RebalancePlannerTest {
                     assertThat(hosts(change.after())).isGreaterThanOrEqualTo(hosts(change.before()));
                 }
                 topology.apply(change);
-                strays.computeIfAbsent(move.from(), _ -> new HashMap<>()).put(move.volume().id(), new MemberBytes(0, move.bytes()));
+                strays.computeIfAbsent(move.from(), _ -> new HashMap<>())
+                        .put(move.volume().id(), new MemberBytes(0, move.bytes()));
                 moved += move.bytes();
             }
             topology.allCaughtUp();
@@ -149,7 +161,8 @@ final class RebalancePlannerTest {
         "6, 1, replica-3, 7, 1, 8192",
         "4, 3, ec-4+2, 5, 3, 4096", // a host that also widens the spread
     })
-    void addedDisksAreFilledWithFewBytesToSpare(int nodes, int disksEach, String kind, int node, int added, long gibibytes) {
+    void addedDisksAreFilledWithFewBytesToSpare(
+            int nodes, int disksEach, String kind, int node, int added, long gibibytes) {
         fill(nodes, disksEach, kind, 0.8);
         assertThat(plan().state()).isEqualTo(RebalancePlan.State.BALANCED);
         for (int number = 0; number < added; number++) {
@@ -216,7 +229,10 @@ final class RebalancePlannerTest {
     void aRebalancingVolumeIsHealthyOnlyWhileBothDisksOfTheSlotHoldEverything() {
         topology = Topology.racks(4, 4, 1);
         Volume volume = topology.volume(10, 20, 30);
-        topology.change(volume.id(), 0, member -> member.rebalancedTo(topology.member(40).location()));
+        topology.change(
+                volume.id(),
+                0,
+                member -> member.rebalancedTo(topology.member(40).location()));
         assertThat(RepairStatus.of(topology.map()).isHealthy()).isTrue();
         assertThat(UnsettledMember.of(topology.map())).isEmpty();
 

@@ -188,14 +188,20 @@ final class Topology {
             return repairs;
         }
         return new Replacements.Plan(
-                Rebalancer.next(rebalance, new DiskRoom(map)).stream().limit(limit).map(this::asReplacement).toList(), repairs.waiting());
+                Rebalancer.next(rebalance, new DiskRoom(map)).stream()
+                        .limit(limit)
+                        .map(this::asReplacement)
+                        .toList(),
+                repairs.waiting());
     }
 
     Replacements.Move asReplacement(RebalancePlan.Move move) {
         Volume volume = move.volume();
         List<Member> members = new ArrayList<>(volume.members());
         members.set(move.index(), new Member(move.to().node(), move.to().id()));
-        return new Replacements.Move(volume, new Volume(volume.id(), volume.epoch(), volume.policy(), volume.scheme(), volume.state(), members));
+        return new Replacements.Move(
+                volume,
+                new Volume(volume.id(), volume.epoch(), volume.policy(), volume.scheme(), volume.state(), members));
     }
 
     /** As UpdateVolume does. */

@@ -407,9 +407,12 @@ class RaftLogEntryFormatTest {
     @Test
     void theDeletionOfVolumesHasItsBytes() {
         Map.of(
-                        new VolumeCommand.DeleteVolume(new VolumeId(5), 2), "b20e0408051002",
-new VolumeCommand.GiveUpVolume(new VolumeId(5), 2), "8a140408051002",
-                        new ReclaimCommand.FenceVolumes(List.of(new VolumeId(5), new VolumeId(6))), "ba0e040a020506")
+                        new VolumeCommand.DeleteVolume(new VolumeId(5), 2),
+                        "b20e0408051002",
+                        new VolumeCommand.GiveUpVolume(new VolumeId(5), 2),
+                        "8a140408051002",
+                        new ReclaimCommand.FenceVolumes(List.of(new VolumeId(5), new VolumeId(6))),
+                        "ba0e040a020506")
                 .forEach((command, golden) -> assertThat(
                                 HEX.formatHex(MetadataCodec.encode(command).toByteArray()))
                         .isEqualTo(golden));

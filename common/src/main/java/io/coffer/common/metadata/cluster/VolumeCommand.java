@@ -1,6 +1,5 @@
 package io.coffer.common.metadata.cluster;
 
-import io.coffer.proto.metadata.FaultMessages;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.VolumeId;
@@ -8,6 +7,7 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemGroupCommand;
 import io.coffer.proto.metadata.ClusterMessages;
 import io.coffer.proto.metadata.CommandMessages;
+import io.coffer.proto.metadata.FaultMessages;
 import io.coffer.proto.metadata.ReclaimMessages;
 import java.util.List;
 

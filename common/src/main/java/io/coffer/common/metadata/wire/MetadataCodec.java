@@ -149,7 +149,7 @@ public final class MetadataCodec {
             case CREATE_VOLUME -> VolumeCommand.CreateVolume.fromMessage(m.getCreateVolume());
             case UPDATE_VOLUME -> VolumeCommand.UpdateVolume.fromMessage(m.getUpdateVolume());
             case GIVE_UP_VOLUME -> VolumeCommand.GiveUpVolume.fromMessage(m.getGiveUpVolume());
-case DELETE_VOLUME -> VolumeCommand.DeleteVolume.fromMessage(m.getDeleteVolume());
+            case DELETE_VOLUME -> VolumeCommand.DeleteVolume.fromMessage(m.getDeleteVolume());
             case MARK_BEHIND -> VolumeCommand.MarkBehind.fromMessage(m.getMarkBehind());
             case MEMBER_CAUGHT_UP -> VolumeCommand.MemberCaughtUp.fromMessage(m.getMemberCaughtUp());
             case RAISE_GROUP_VERSION -> RaiseGroupVersion.fromMessage(m.getRaiseGroupVersion());

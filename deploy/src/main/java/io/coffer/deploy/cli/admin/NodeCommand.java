@@ -131,7 +131,16 @@ final class NodeCommand {
         int list() throws AdminFailure {
             return list(
                     "disks",
-                    List.of("diskId", "node", "path", "state", "draining", "slow", "totalBytes", "freeBytes", "reason"));
+                    List.of(
+                            "diskId",
+                            "node",
+                            "path",
+                            "state",
+                            "draining",
+                            "slow",
+                            "totalBytes",
+                            "freeBytes",
+                            "reason"));
         }
 
         @Command(

@@ -12,11 +12,19 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin rebalance}. */
-@Command(name = "rebalance", description = "The even filling of disks.", mixinStandardHelpOptions = true, synopsisSubcommandLabel = "COMMAND")
+@Command(
+        name = "rebalance",
+        description = "The even filling of disks.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
 final class RebalanceCommand extends Noun {
-    private static final String CHOICES = "spread never narrows the spread of a volume; space may narrow it, within the placement rule.";
+    private static final String CHOICES =
+            "spread never narrows the spread of a volume; space may narrow it, within the placement rule.";
 
-    @Command(name = "status", description = "Show how full each disk is, and the progress of rebalancing.", mixinStandardHelpOptions = true)
+    @Command(
+            name = "status",
+            description = "Show how full each disk is, and the progress of rebalancing.",
+            mixinStandardHelpOptions = true)
     int status() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             print(client.get("rebalance"));
@@ -24,8 +32,17 @@ final class RebalanceCommand extends Noun {
         return 0;
     }
 
-    @Command(name = "plan", description = "Show which members will move and how long that will take. Changes nothing.", mixinStandardHelpOptions = true)
-    int plan(@Option(names = "--prefer", paramLabel = "PREFERENCE", defaultValue = "", description = "Plan with another preference: " + CHOICES) String prefer)
+    @Command(
+            name = "plan",
+            description = "Show which members will move and how long that will take. Changes nothing.",
+            mixinStandardHelpOptions = true)
+    int plan(
+            @Option(
+                            names = "--prefer",
+                            paramLabel = "PREFERENCE",
+                            defaultValue = "",
+                            description = "Plan with another preference: " + CHOICES)
+                    String prefer)
             throws AdminFailure {
         try (AdminClient client = admin.client()) {
             JsonNode plan = Objects.requireNonNull(client.send("POST", given("prefer", prefer), "rebalance", "plan"));
@@ -38,7 +55,10 @@ final class RebalanceCommand extends Noun {
         return 0;
     }
 
-    @Command(name = "prefer", description = "Choose between the widest spread and evenly filled disks, where they conflict.", mixinStandardHelpOptions = true)
+    @Command(
+            name = "prefer",
+            description = "Choose between the widest spread and evenly filled disks, where they conflict.",
+            mixinStandardHelpOptions = true)
     int prefer(@Parameters(paramLabel = "PREFERENCE", description = CHOICES) String prefer) throws AdminFailure {
         try (AdminClient client = admin.client()) {
             print(Objects.requireNonNull(client.send("PUT", Map.of("prefer", prefer), "rebalance")));
@@ -52,13 +72,24 @@ final class RebalanceCommand extends Noun {
             return;
         }
         Map<String, List<String>> tables = new LinkedHashMap<>();
-        tables.put("disks", List.of("node", "path", "totalBytes", "usedPercent", "plannedPercent", "incomingBytes", "outgoingBytes"));
+        tables.put(
+                "disks",
+                List.of(
+                        "node",
+                        "path",
+                        "totalBytes",
+                        "usedPercent",
+                        "plannedPercent",
+                        "incomingBytes",
+                        "outgoingBytes"));
         if (status.has("moves")) {
             tables.put("moves", List.of("volumeId", "index", "bytes", "reason", "from", "to"));
         }
         ObjectNode shown = (ObjectNode) status.deepCopy();
         shown.remove("advice");
-        shown.put("bytesPerSecond", DataSize.ofBytes(status.path("bytesPerSecond").asLong(0)).rounded());
+        shown.put(
+                "bytesPerSecond",
+                DataSize.ofBytes(status.path("bytesPerSecond").asLong(0)).rounded());
         admin.print(shown, tables);
         String advice = status.path("advice").asString("");
         if (!advice.isEmpty()) {

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.verify;
 
-import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VersionId;
@@ -8,6 +7,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.upload.PartsPage;
 import io.coffer.common.metadata.upload.UploadQuery;
@@ -37,7 +37,8 @@ final class BucketWalk {
     /** Examines the versions and parts that have bytes. */
     interface Visitor {
         /** Continues with a subject. Returns its progress when the page's budget is spent, or null when it is done. */
-        @Nullable Unfinished check(Bucket bucket, Subject subject, Unfinished from) throws RequestException;
+        @Nullable
+        Unfinished check(Bucket bucket, Subject subject, Unfinished from) throws RequestException;
     }
 
     BucketWalk(MetadataService metadata, String prefix, Visitor subjects, Allowance allowance, Report report) {
@@ -69,7 +70,8 @@ final class BucketWalk {
     }
 
     /** Like {@link #walk}, but continues with the following buckets. The empty name stands for the place before the first. */
-    @Nullable InBucket walkAll(InBucket from) throws RequestException {
+    @Nullable
+    InBucket walkAll(InBucket from) throws RequestException {
         InBucket at = from;
         while (at != null && !allowance.isSpent()) {
             String name = at.name();
@@ -83,7 +85,8 @@ final class BucketWalk {
 
     private @Nullable InBucket bucketAfter(String name) throws RequestException {
         try {
-            List<Bucket> next = metadata.query(new BucketQuery.ListBuckets(null, "", name, "", 1)).buckets();
+            List<Bucket> next = metadata.query(new BucketQuery.ListBuckets(null, "", name, "", 1))
+                    .buckets();
             return next.isEmpty() ? null : InBucket.start(next.getFirst().qualifiedName());
         } catch (RefusedException e) {
             throw Refusals.toS3(e);

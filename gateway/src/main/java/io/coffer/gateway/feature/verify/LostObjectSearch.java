@@ -1,20 +1,20 @@
 package io.coffer.gateway.feature.verify;
 
-import java.util.ArrayList;
-import io.coffer.common.metadata.bucket.Bucket;
-import java.util.Comparator;
-import io.coffer.common.metadata.object.DataRun;
-import io.coffer.common.metadata.object.ExtentSlice;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.coffer.gateway.core.error.RequestException;
-import java.util.Set;
-import java.util.TreeMap;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.verify.Cursor.Unfinished;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the versions and parts that have bytes in certain volumes, and asks the disks for their chunks, during one page. Used by one thread. */
 final class LostObjectSearch implements BucketWalk.Visitor {
@@ -59,7 +59,9 @@ final class LostObjectSearch implements BucketWalk.Visitor {
             return;
         }
         ExtentHealth health = new ExtentProof(disks, volume, slice, true).run(new Report());
-        LostObject.State state = health.spare() >= 0 ? LostObject.State.READABLE : health.mayReturn() ? LostObject.State.UNKNOWN : LostObject.State.LOST;
+        LostObject.State state = health.spare() >= 0
+                ? LostObject.State.READABLE
+                : health.mayReturn() ? LostObject.State.UNKNOWN : LostObject.State.LOST;
         states.merge(volume.id(), state, BinaryOperator.maxBy(Comparator.naturalOrder()));
     }
 

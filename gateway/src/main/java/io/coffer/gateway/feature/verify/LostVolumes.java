@@ -1,32 +1,32 @@
 package io.coffer.gateway.feature.verify;
 
-import java.util.ArrayList;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.gateway.store.metadata.ClusterMapCache;
-import java.util.Comparator;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeLoss;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.cluster.VolumeCommand;
+import io.coffer.common.metadata.reclaim.ReclaimCommand;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.verify.Cursor.InBucket;
+import io.coffer.gateway.store.metadata.ClusterMapCache;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.common.metadata.value.NamedValue;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.coffer.common.metadata.reclaim.ReclaimCommand;
-import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
-import io.coffer.gateway.core.error.RequestException;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.function.Supplier;
-import io.coffer.common.metadata.ValueNames;
-import io.coffer.common.cluster.Volume;
-import io.coffer.common.metadata.cluster.VolumeCommand;
-import io.coffer.common.id.VolumeId;
-import io.coffer.common.cluster.VolumeLoss;
-import io.coffer.gateway.feature.verify.Cursor.InBucket;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the objects of the volumes that are beyond repair, one page for each call, and gives such volumes up. A listing first closes its volumes,
@@ -65,7 +65,8 @@ public final class LostVolumes {
         this.maps = maps;
         this.stores = stores;
         this.allowances = allowances;
-        this.listings = new NamedValue<>(metadata, ValueNames.LOST_VOLUMES, List.of(), VolumeListing::decode, VolumeListing::encode);
+        this.listings = new NamedValue<>(
+                metadata, ValueNames.LOST_VOLUMES, List.of(), VolumeListing::decode, VolumeListing::encode);
     }
 
     /** The volumes of a map that are beyond repair, in the order of their ids. */
@@ -98,7 +99,10 @@ public final class LostVolumes {
             totals.add(VolumeListing.begin(close(volume)));
         }
         for (GroupId group : map.bucketGroups()) {
-            metadata.submit(group, new ReclaimCommand.FenceVolumes(volumes.stream().map(Volume::id).toList()));
+            metadata.submit(
+                    group,
+                    new ReclaimCommand.FenceVolumes(
+                            volumes.stream().map(Volume::id).toList()));
         }
         return page(new Position(InBucket.start(""), totals));
     }
@@ -107,8 +111,15 @@ public final class LostVolumes {
         if (volume.state() != Volume.State.OPEN) {
             return volume;
         }
-        Volume closed = new Volume(volume.id(), volume.epoch(), volume.policy(), volume.scheme(), Volume.State.READ_ONLY, volume.members());
-        return metadata.submit(new VolumeCommand.UpdateVolume(closed, volume.epoch())).volume();
+        Volume closed = new Volume(
+                volume.id(),
+                volume.epoch(),
+                volume.policy(),
+                volume.scheme(),
+                Volume.State.READ_ONLY,
+                volume.members());
+        return metadata.submit(new VolumeCommand.UpdateVolume(closed, volume.epoch()))
+                .volume();
     }
 
     /** A page may be repeated. */
@@ -116,7 +127,8 @@ public final class LostVolumes {
         Map<VolumeId, VolumeListing> totals = new LinkedHashMap<>();
         from.totals().forEach(listing -> totals.put(new VolumeId(listing.volume()), listing));
         Allowance allowance = allowances.get();
-        LostObjectSearch search = new LostObjectSearch(new Lookups(metadata), new Disks(stores, maps.refresh()), totals.keySet(), allowance);
+        LostObjectSearch search = new LostObjectSearch(
+                new Lookups(metadata), new Disks(stores, maps.refresh()), totals.keySet(), allowance);
         InBucket next = new BucketWalk(metadata, "", search, allowance, new Report()).walkAll(from.at());
         List<LostObject> found = search.found();
         found.forEach(object -> totals.computeIfPresent(object.volume(), (_, listing) -> listing.plus(object.state())));
@@ -142,7 +154,8 @@ public final class LostVolumes {
      * @param discardReadable whether objects that are still readable may be lost with it
      * @return the listing on which the decision rests
      */
-    public VolumeListing giveUp(VolumeId id, boolean discardReadable) throws GiveUpRefusal, RefusedException, RequestException {
+    public VolumeListing giveUp(VolumeId id, boolean discardReadable)
+            throws GiveUpRefusal, RefusedException, RequestException {
         ClusterMap map = maps.refresh();
         Volume volume = map.volumes().get(id);
         if (volume == null) {

@@ -98,7 +98,9 @@ final class SlotReader {
 
     /** Whether a place that gave no answer might have what could not be read. A disk that was declared lost does not count. */
     boolean mayReturn() {
-        return refusals.entrySet().stream().anyMatch(refusal -> refusal.getValue().mayReturn() && !disks.map().isAbandoned(refusal.getKey()));
+        return refusals.entrySet().stream()
+                .anyMatch(refusal ->
+                        refusal.getValue().mayReturn() && !disks.map().isAbandoned(refusal.getKey()));
     }
 
     /** What each place said, if any cell could not be read; otherwise nothing. */

@@ -26,7 +26,7 @@ final class SubjectCheck implements BucketWalk.Visitor {
     }
 
     @Override
-public @Nullable Unfinished check(Bucket bucket, Subject subject, Unfinished from) throws RequestException {
+    public @Nullable Unfinished check(Bucket bucket, Subject subject, Unfinished from) throws RequestException {
         Unfinished at = from;
         while (true) {
             if (at.offset() >= subject.size()) {

@@ -1,9 +1,6 @@
 package io.coffer.gateway.feature.verify;
 
 import io.coffer.common.chunk.ChunkStores;
-import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -11,9 +8,7 @@ import io.coffer.gateway.feature.verify.Cursor.InBucket;
 import io.coffer.gateway.feature.verify.Cursor.OnDisk;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.Refusals;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;

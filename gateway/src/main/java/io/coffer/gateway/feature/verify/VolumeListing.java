@@ -1,10 +1,11 @@
 package io.coffer.gateway.feature.verify;
 
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
-import java.util.List;
 import io.coffer.common.cluster.Volume;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.CRC32C;
+
 /**
  * The numbers of versions and parts that a listing has found in one volume.
  *
@@ -36,14 +37,19 @@ public record VolumeListing(long volume, long fingerprint, long lost, long reada
 
     static ByteBuffer encode(List<VolumeListing> listings) {
         ByteBuffer bytes = ByteBuffer.allocate(listings.size() * 5 * Long.BYTES);
-        listings.forEach(one -> bytes.putLong(one.volume).putLong(one.fingerprint).putLong(one.lost).putLong(one.readable).putLong(one.unknown));
+        listings.forEach(one -> bytes.putLong(one.volume)
+                .putLong(one.fingerprint)
+                .putLong(one.lost)
+                .putLong(one.readable)
+                .putLong(one.unknown));
         return bytes.flip();
     }
 
     static List<VolumeListing> decode(ByteBuffer bytes) {
         List<VolumeListing> listings = new ArrayList<>();
         while (bytes.hasRemaining()) {
-            listings.add(new VolumeListing(bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong()));
+            listings.add(new VolumeListing(
+                    bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong()));
         }
         return List.copyOf(listings);
     }

@@ -223,7 +223,8 @@ public final class ExtentPlacer {
                 && volume.scheme() instanceof ProtectionScheme.Replicated
                 && map.leastFreeFraction(volume) < MIN_FREE_FOR_STAND_INS
                 && map.disks().values().stream()
-                        .anyMatch(disk -> disk.isFull() || places.health().isFull(new Member.Location(disk.node(), disk.id())));
+                        .anyMatch(disk ->
+                                disk.isFull() || places.health().isFull(new Member.Location(disk.node(), disk.id())));
     }
 
     private boolean hasFullMember(Volume volume) {

@@ -125,7 +125,8 @@ public final class ExtentReader {
 
     /** Whether an operator has given up the volume of an extent that an object still names. No other volume leaves the map while it is in use. */
     public boolean isGivenUp(ExtentSlice slice) throws RequestException {
-        return !places.maps().get().volumes().containsKey(slice.volume()) && !places.maps().refresh().volumes().containsKey(slice.volume());
+        return !places.maps().get().volumes().containsKey(slice.volume())
+                && !places.maps().refresh().volumes().containsKey(slice.volume());
     }
 
     private static boolean isRemote(ClusterMap map, Volume volume) {

@@ -78,7 +78,8 @@ final class ObjectCopier {
             return new StoredBody(0, new Payload.Inline(ByteBuffer.allocate(0)), () -> {});
         }
         ObjectReply found = find(source, offset, length);
-if (!shares(source, target.bucket(), target.key(), encryption)) { return copy(source, found, target, encryption, digests);
+        if (!shares(source, target.bucket(), target.key(), encryption)) {
+            return copy(source, found, target, encryption, digests);
         }
         if (digests != null) {
             read(source, found, encryption, digests);
@@ -184,9 +185,10 @@ if (!shares(source, target.bucket(), target.key(), encryption)) { return copy(so
     private ObjectReply find(SourceVersion source, long offset, long length) throws RefusedException, RequestException {
         ObjectReply found = ask(source, new Window.Range(offset, length));
         if (found.length() != length) {
-            throw new RefusedException(Refusal.SOURCE_CHANGED); }
-reader.requireNotLost(found);
-return found;
+            throw new RefusedException(Refusal.SOURCE_CHANGED);
+        }
+        reader.requireNotLost(found);
+        return found;
     }
 
     private ObjectReply ask(SourceVersion source, Window window) throws RefusedException, RequestException {

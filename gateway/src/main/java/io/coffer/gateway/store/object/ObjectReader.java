@@ -1,11 +1,11 @@
 package io.coffer.gateway.store.object;
 
-import io.coffer.common.metadata.object.DataRun;
-import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.time.Ticker;
@@ -62,7 +62,7 @@ public final class ObjectReader {
     public S3Response.Body body(Bucket bucket, String key, ObjectReply found, @Nullable DataKeys keys)
             throws RequestException {
         requireNotLost(found);
-if (buffers.isCrowded()) {
+        if (buffers.isCrowded()) {
             throw new RequestException(RequestError.SLOW_DOWN);
         }
         try {

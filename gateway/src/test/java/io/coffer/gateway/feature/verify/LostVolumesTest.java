@@ -1,79 +1,38 @@
 package io.coffer.gateway.feature.verify;
 
-import io.coffer.common.metadata.cluster.MissedWrite;
-import io.coffer.common.metadata.RefusedException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.chunk.ChunkAddress;
-import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
-import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
-import io.coffer.common.cluster.VolumeKind;
-import io.coffer.common.erasure.ErasureCode;
-import io.coffer.common.erasure.Striping;
-import io.coffer.common.id.AccountId;
-import io.coffer.common.id.BucketId;
-import io.coffer.common.id.DiskId;
-import io.coffer.common.id.ExtentId;
-import io.coffer.common.id.GroupId;
-import io.coffer.common.id.NodeId;
-import io.coffer.common.id.PartitionId;
-import io.coffer.common.id.UploadId;
-import io.coffer.common.id.VersionId;
-import io.coffer.common.id.VolumeId;
-import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.common.metadata.bucket.PartitionRef;
-import io.coffer.common.metadata.bucket.Versioning;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.MissedWrite;
+import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.object.ExtentSlice;
-import io.coffer.common.metadata.object.ObjectAttributes;
-import io.coffer.common.metadata.object.ObjectCommand;
-import io.coffer.common.metadata.object.Payload;
-import io.coffer.common.metadata.object.VersionSelector;
-import io.coffer.common.metadata.object.WriteCondition;
-import io.coffer.common.metadata.standin.ReplaceStandIn;
-import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.time.Ticker;
-import io.coffer.common.time.WallClock;
-import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.feature.verify.ChunkFault.State;
-import io.coffer.gateway.feature.verify.Report.Count;
-import io.coffer.gateway.feature.verify.Report.DiskFinding;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
-import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.memory.MemoryMetadata;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
-import java.util.Set;
-import java.util.UUID;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import io.coffer.common.metadata.cluster.NodeCommand;
-import io.coffer.common.metadata.cluster.VolumeCommand;
 
 /** Every page is one step long, so that each listing passes through many cursors. */
 class LostVolumesTest extends ShelvedObjects {
-    private final LostVolumes volumes = new Verifier(metadata, new ClusterMapCache(metadata, InstantSource.system()), _ -> Optional.of(store), Ticker.SYSTEM, random,
-            new Verifier.Budget(Duration.ofHours(1), 1)).lostVolumes();
+    private final LostVolumes volumes = new Verifier(
+                    metadata,
+                    new ClusterMapCache(metadata, InstantSource.system()),
+                    _ -> Optional.of(store),
+                    Ticker.SYSTEM,
+                    random,
+                    new Verifier.Budget(Duration.ofHours(1), 1))
+            .lostVolumes();
 
     LostVolumesTest() {
         super(KnownVersions.DISK_FAULTS);
@@ -97,12 +56,16 @@ class LostVolumesTest extends ShelvedObjects {
             page = volumes.page(page.next());
             all.addAll(page.objects());
         }
-        return all.stream().map(object -> object.state() + " " + object.subject().key()).toList();
+        return all.stream()
+                .map(object -> object.state() + " " + object.subject().key())
+                .toList();
     }
 
     private void assertRefused(Volume volume, boolean discard, String code) {
         assertThatThrownBy(() -> volumes.giveUp(volume.id(), discard))
-                .isInstanceOfSatisfying(GiveUpRefusal.class, refusal -> assertThat(refusal.code()).isEqualTo(code));
+                .isInstanceOfSatisfying(
+                        GiveUpRefusal.class,
+                        refusal -> assertThat(refusal.code()).isEqualTo(code));
         assertThat(group.map().volumes()).containsKey(volume.id());
     }
 
@@ -136,7 +99,8 @@ class LostVolumesTest extends ShelvedObjects {
         list();
         register(copies.members().getFirst(), "/d", Disk.State.HEALTHY);
         long epoch = group.map().volumes().get(copies.id()).epoch();
-        assertThatThrownBy(() -> metadata.submit(new VolumeCommand.GiveUpVolume(copies.id(), epoch))).isInstanceOf(RefusedException.class);
+        assertThatThrownBy(() -> metadata.submit(new VolumeCommand.GiveUpVolume(copies.id(), epoch)))
+                .isInstanceOf(RefusedException.class);
         assertThat(group.map().volumes()).containsKey(copies.id());
     }
 

@@ -1,18 +1,12 @@
 package io.coffer.gateway.feature.verify;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
-
 import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkDescriptor;
-import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
-import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.erasure.ErasureCode;
 import io.coffer.common.erasure.Striping;
 import io.coffer.common.id.AccountId;
@@ -37,33 +31,21 @@ import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
-import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.upload.UploadCommand;
-import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
-import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.feature.verify.ChunkFault.State;
-import io.coffer.gateway.feature.verify.Report.Count;
-import io.coffer.gateway.feature.verify.Report.DiskFinding;
-import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Test;
 
 /** Metadata with a replicated and a coded volume, and the means to put objects and their chunks there. */
 abstract class ShelvedObjects {
@@ -75,7 +57,8 @@ abstract class ShelvedObjects {
 
     final Random random = new Random(7);
     final ShelvedChunks store = new ShelvedChunks();
-    final MetadataService metadata = new MetadataService(group, InstantSource.system(), () -> random, Duration.ofSeconds(10));
+    final MetadataService metadata =
+            new MetadataService(group, InstantSource.system(), () -> random, Duration.ofSeconds(10));
     final Bucket bucket;
     final Volume copies;
     final Volume coded;

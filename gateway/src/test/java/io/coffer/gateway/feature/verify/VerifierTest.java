@@ -6,50 +6,27 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
-import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
-import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
-import io.coffer.common.erasure.ErasureCode;
 import io.coffer.common.erasure.Striping;
-import io.coffer.common.id.AccountId;
-import io.coffer.common.id.BucketId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
-import io.coffer.common.id.GroupId;
-import io.coffer.common.id.NodeId;
-import io.coffer.common.id.PartitionId;
-import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VersionId;
-import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.Versioning;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.ExtentSlice;
-import io.coffer.common.metadata.object.ObjectAttributes;
-import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.VersionSelector;
-import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.standin.ReplaceStandIn;
-import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.time.Ticker;
-import io.coffer.common.time.WallClock;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.verify.ChunkFault.State;
 import io.coffer.gateway.feature.verify.Report.Count;
 import io.coffer.gateway.feature.verify.Report.DiskFinding;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
-import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.memory.MemoryMetadata;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -59,17 +36,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Verdicts on replicated and coded objects. Every page is one step long, so that each test also goes through all kinds of cursor. */
 class VerifierTest extends ShelvedObjects {
     VerifierTest() {
- super(KnownVersions.ERASURE_CODES);
-}
+        super(KnownVersions.ERASURE_CODES);
+    }
 
     private static final VerifyScope EVERYTHING = new VerifyScope("", "", false);
     private static final int TWO_ROWS = 2 * Striping.CELL_BYTES + 1001;

@@ -1,11 +1,11 @@
 package io.coffer.metaserver.state.cluster;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.VolumeLoss;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeLoss;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Refusal;
@@ -47,7 +47,7 @@ public final class VolumeRules {
             case VolumeCommand.UpdateVolume c -> update(tx, c);
             case VolumeCommand.DeleteVolume c -> delete(tx, c);
             case VolumeCommand.GiveUpVolume c -> giveUp(tx, c);
-case VolumeCommand.MarkBehind c -> markBehind(tx, c);
+            case VolumeCommand.MarkBehind c -> markBehind(tx, c);
             case VolumeCommand.MemberCaughtUp c -> caughtUp(tx, stamp, c);
         };
     }
@@ -97,7 +97,9 @@ case VolumeCommand.MarkBehind c -> markBehind(tx, c);
                 members.add(before);
             } else {
                 refuseDraining(tx, after);
-                Member successor = before.isCurrent() && after.rebalancing() ? before.rebalancedTo(after.location()) : successor(before, after);
+                Member successor = before.isCurrent() && after.rebalancing()
+                        ? before.rebalancedTo(after.location())
+                        : successor(before, after);
                 members.add(before.isCurrent() ? successor : withMissedWrites(tx, successor));
                 count(tx, wanted.id(), index);
             }
@@ -137,7 +139,8 @@ case VolumeCommand.MarkBehind c -> markBehind(tx, c);
     /** A disk may have returned since the sender looked, and that does not change the epoch. */
     static Reply giveUp(Transaction tx, VolumeCommand.GiveUpVolume c) throws RefusedException {
         Volume volume = find(tx, c.volume());
-        ClusterMap hardware = ClusterMap.of(0, tx.all(ClusterRows.NODES, Keys.letter('n')), tx.all(ClusterRows.DISKS, Keys.letter('d')), List.of());
+        ClusterMap hardware = ClusterMap.of(
+                0, tx.all(ClusterRows.NODES, Keys.letter('n')), tx.all(ClusterRows.DISKS, Keys.letter('d')), List.of());
         if (volume != null && !VolumeLoss.isBeyondRepair(hardware, volume)) {
             throw new RefusedException(Refusal.STALE_EPOCH, Long.toString(volume.epoch()));
         }

@@ -1,18 +1,21 @@
 package io.coffer.gateway.api.admin.cluster;
 
-import java.util.Base64;
 import io.coffer.gateway.core.json.JsonException;
-import tools.jackson.databind.json.JsonMapper;
 import io.coffer.gateway.core.json.JsonReader;
-import org.jspecify.annotations.Nullable;
+import java.util.Base64;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
 /** Turns the position of a long walk into the token with which a caller asks for the next page, and back. */
 final class PageTokens {
     private PageTokens() {}
 
     /** The token is empty after the last page, where the position is null. */
     static String of(@Nullable Object position) {
-        return position == null ? "" : Base64.getUrlEncoder().encodeToString(JsonMapper.shared().writeValueAsBytes(position));
+        return position == null
+                ? ""
+                : Base64.getUrlEncoder().encodeToString(JsonMapper.shared().writeValueAsBytes(position));
     }
 
     /** Returns nothing for a malformed token. */

@@ -36,27 +36,54 @@ final class RebalanceOperations {
     private final MetadataService metadata;
 
     record RebalanceStatus(
-            @Meaning("BALANCED, RUNNING, WAITING for repair, PAUSED, or LIMITED if the disks differ and no move can help.") String state,
-            @Meaning("A sentence on the state, with the operator's next step; may be empty.") String advice,
+            @Meaning(
+                    "BALANCED, RUNNING, WAITING for repair, PAUSED, or LIMITED if the disks differ and no move can help.")
+            String state,
+
+            @Meaning("A sentence on the state, with the operator's next step; may be empty.")
+            String advice,
+
             @Meaning("spread or space.") String prefer,
-            @Meaning("The percentage points between the fullest and the emptiest disk.") long imbalance,
+
+            @Meaning("The percentage points between the fullest and the emptiest disk.")
+            long imbalance,
+
             @Meaning("The same after all moves.") long plannedImbalance,
             int movingMembers,
             @Meaning("Moves that have not begun.") int plannedMoves,
             long leftBytes,
             long bytesPerSecond,
-            @Meaning("At the measured rate, or else at 50 MiB/s for each disk.") long secondsLeft,
-            @Meaning("The disks that take part, the fullest first.") List<RebalancedDisk> disks) {}
 
-    record RebalancedDisk(String node, String path, String diskId, long totalBytes, long usedPercent,
-            @Meaning("The used percentage after all moves.") long plannedPercent, long incomingBytes, long outgoingBytes) {}
+            @Meaning("At the measured rate, or else at 50 MiB/s for each disk.")
+            long secondsLeft,
+
+            @Meaning("The disks that take part, the fullest first.")
+            List<RebalancedDisk> disks) {}
+
+    record RebalancedDisk(
+            String node,
+            String path,
+            String diskId,
+            long totalBytes,
+            long usedPercent,
+            @Meaning("The used percentage after all moves.") long plannedPercent,
+            long incomingBytes,
+            long outgoingBytes) {}
 
     record RebalancePreview(
-            @Meaning("The status, as it would be with the given preference.") RebalanceStatus status,
-            @Meaning("The first 1,000 moves that have not begun.") List<PlannedMove> moves) {}
+            @Meaning("The status, as it would be with the given preference.")
+            RebalanceStatus status,
 
-    record PlannedMove(String volumeId, int index, long bytes, @Meaning("SPREAD or BYTES.") String reason,
-            @Meaning("The node and the path of the disk.") String from, String to) {}
+            @Meaning("The first 1,000 moves that have not begun.")
+            List<PlannedMove> moves) {}
+
+    record PlannedMove(
+            String volumeId,
+            int index,
+            long bytes,
+            @Meaning("SPREAD or BYTES.") String reason,
+            @Meaning("The node and the path of the disk.") String from,
+            String to) {}
 
     private RebalanceOperations(AdminParts parts) {
         this.parts = parts;
@@ -65,15 +92,26 @@ final class RebalanceOperations {
 
     static List<Route> routes(AdminParts parts) {
         RebalanceOperations rebalance = new RebalanceOperations(parts);
-        String choices = "spread: no move narrows the spread of a volume. space: moves may narrow it, within the placement rule.";
+        String choices =
+                "spread: no move narrows the spread of a volume. space: moves may narrow it, within the placement rule.";
         return List.of(
-                route("GetRebalance", "GET rebalance", READ_ONLY, "Shows how evenly the disks are filled, and the progress of rebalancing.")
-                        .answers(RebalanceStatus.class, _ -> rebalance.preview("").status()),
+                route(
+                                "GetRebalance",
+                                "GET rebalance",
+                                READ_ONLY,
+                                "Shows how evenly the disks are filled, and the progress of rebalancing.")
+                        .answers(
+                                RebalanceStatus.class,
+                                _ -> rebalance.preview("").status()),
                 route("PlanRebalance", "POST rebalance/plan", READ_ONLY, "Shows the moves that rebalancing will make.")
                         .changingNothing()
                         .body(Field.name("prefer", choices + " The default is the stored preference."))
                         .answers(RebalancePreview.class, request -> rebalance.preview(request.optional("prefer"))),
-                route("SetRebalance", "PUT rebalance", OPERATIONS, "Sets whether rebalancing may narrow the spread of volumes to gain space.")
+                route(
+                                "SetRebalance",
+                                "PUT rebalance",
+                                OPERATIONS,
+                                "Sets whether rebalancing may narrow the spread of volumes to gain space.")
                         .body(Field.name("prefer", choices).needed())
                         .answers(RebalanceStatus.class, request -> rebalance.prefer(request.required("prefer"))));
     }
@@ -88,12 +126,14 @@ final class RebalanceOperations {
     }
 
     private static String needsUpgrade() {
-        return "rebalancing by bytes needs cluster version " + KnownVersions.DISK_FAULTS + ": run 'coffer admin upgrade finish' first";
+        return "rebalancing by bytes needs cluster version " + KnownVersions.DISK_FAULTS
+                + ": run 'coffer admin upgrade finish' first";
     }
 
     private static RebalancePreference parse(String label) throws RefusedException {
         return RebalancePreference.named(label)
-                .orElseThrow(() -> new RefusedException(Refusal.INVALID_ARGUMENT, "prefer must be spread or space, not '" + label + "'"));
+                .orElseThrow(() -> new RefusedException(
+                        Refusal.INVALID_ARGUMENT, "prefer must be spread or space, not '" + label + "'"));
     }
 
     /** @param label of a preference; empty for the stored one */
@@ -102,13 +142,18 @@ final class RebalanceOperations {
         ClusterMap map = metadata.query(new ClusterQuery.GetClusterMap()).map();
         boolean byBytes = metadata.hasReached(KnownVersions.DISK_FAULTS);
         MemberSizes sizes = byBytes
-                ? new MemberSizes(RepairSurvey.ask(map, parts.disks()).answers().values().stream().flatMap(List::stream).toList())
+                ? new MemberSizes(RepairSurvey.ask(map, parts.disks()).answers().values().stream()
+                        .flatMap(List::stream)
+                        .toList())
                 : MemberSizes.UNKNOWN;
         RebalancePlan plan = RebalancePlanner.plan(map, sizes, preference);
         boolean paused = new JobStore<>(metadata).paused().contains(JobKind.REBALANCE.label());
-        String advice = paused ? "No further move begins until 'coffer admin job resume rebalance'." : advice(map, sizes, plan);
+        String advice =
+                paused ? "No further move begins until 'coffer admin job resume rebalance'." : advice(map, sizes, plan);
         RebalanceStatus status = new RebalanceStatus(
-                paused ? "PAUSED" : byBytes || !plan.moves().isEmpty() ? plan.state().name() : RebalancePlan.State.LIMITED.name(),
+                paused
+                        ? "PAUSED"
+                        : byBytes || !plan.moves().isEmpty() ? plan.state().name() : RebalancePlan.State.LIMITED.name(),
                 byBytes ? advice : needsUpgrade(),
                 preference.label(),
                 percent(plan.imbalance()),
@@ -119,32 +164,53 @@ final class RebalanceOperations {
                 plan.bytesPerSecond(),
                 plan.secondsLeft(),
                 plan.disks().stream()
-                        .sorted(Comparator.comparingDouble(RebalancePlan.Outcome::now).reversed())
+                        .sorted(Comparator.comparingDouble(RebalancePlan.Outcome::now)
+                                .reversed())
                         .map(outcome -> describe(map, outcome))
                         .toList());
-        return new RebalancePreview(status, plan.moves().stream().limit(MAX_MOVES).map(move -> describe(map, move)).toList());
+        return new RebalancePreview(
+                status,
+                plan.moves().stream()
+                        .limit(MAX_MOVES)
+                        .map(move -> describe(map, move))
+                        .toList());
     }
 
     private static String advice(ClusterMap map, MemberSizes sizes, RebalancePlan plan) {
         return switch (plan.state()) {
             case BALANCED, RUNNING -> "";
             case WAITING -> "Repair and drains come first. 'coffer admin repair status' shows their progress.";
-            case LIMITED -> RebalancePlanner.plan(map, sizes, RebalancePreference.SPACE).moves().isEmpty()
-                    ? "No member can move without breaking the placement rule or leaving its disks more uneven."
-                    : "Further moves would put more members of a volume into one failure domain. Add disks to the fuller domains,"
-                            + " or allow that with 'coffer admin rebalance prefer space'.";
+            case LIMITED ->
+                RebalancePlanner.plan(map, sizes, RebalancePreference.SPACE)
+                                .moves()
+                                .isEmpty()
+                        ? "No member can move without breaking the placement rule or leaving its disks more uneven."
+                        : "Further moves would put more members of a volume into one failure domain. Add disks to the fuller domains,"
+                                + " or allow that with 'coffer admin rebalance prefer space'.";
         };
     }
 
     private static RebalancedDisk describe(ClusterMap map, RebalancePlan.Outcome outcome) {
         Disk disk = outcome.disk();
-        return new RebalancedDisk(ClusterJson.name(map, disk.node()), disk.path(), disk.id().toString(), disk.totalBytes(),
-                percent(outcome.now()), percent(outcome.planned()), outcome.incomingBytes(), outcome.outgoingBytes());
+        return new RebalancedDisk(
+                ClusterJson.name(map, disk.node()),
+                disk.path(),
+                disk.id().toString(),
+                disk.totalBytes(),
+                percent(outcome.now()),
+                percent(outcome.planned()),
+                outcome.incomingBytes(),
+                outcome.outgoingBytes());
     }
 
     private static PlannedMove describe(ClusterMap map, RebalancePlan.Move move) {
-        return new PlannedMove(Long.toString(move.volume().id().value()), move.index(), move.bytes(), move.reason().name(),
-                name(map, Objects.requireNonNull(map.disks().get(move.from()))), name(map, move.to()));
+        return new PlannedMove(
+                Long.toString(move.volume().id().value()),
+                move.index(),
+                move.bytes(),
+                move.reason().name(),
+                name(map, Objects.requireNonNull(map.disks().get(move.from()))),
+                name(map, move.to()));
     }
 
     private static String name(ClusterMap map, Disk disk) {

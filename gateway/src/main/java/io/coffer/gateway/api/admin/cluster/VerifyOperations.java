@@ -7,8 +7,6 @@ import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.VersionIds;
-import io.coffer.gateway.core.json.JsonException;
-import io.coffer.gateway.core.json.JsonReader;
 import io.coffer.gateway.feature.verify.Cursor;
 import io.coffer.gateway.feature.verify.Damage;
 import io.coffer.gateway.feature.verify.ExtentHealth;
@@ -18,14 +16,12 @@ import io.coffer.gateway.feature.verify.Verdict;
 import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.feature.verify.VerifyScope;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Verification in the admin interface: each call answers one page, and a token with which the next call goes on. Thread-safe. */
 final class VerifyOperations {
@@ -111,8 +107,10 @@ final class VerifyOperations {
         if (token.isEmpty()) {
             return begin(scope);
         }
-        return PageTokens.parse(token, Cursor.class).filter(cursor -> cursor.scope().equals(scope))
-            .orElseThrow(() -> AdminException.invalid("'after' is not the 'next' of a page with the same bucket, prefix and mode"));
+        return PageTokens.parse(token, Cursor.class)
+                .filter(cursor -> cursor.scope().equals(scope))
+                .orElseThrow(() -> AdminException.invalid(
+                        "'after' is not the 'next' of a page with the same bucket, prefix and mode"));
     }
 
     private Cursor begin(VerifyScope scope) throws AdminException, RequestException {
