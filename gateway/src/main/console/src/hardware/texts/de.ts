@@ -106,7 +106,8 @@ export const de: typeof en = {
   rebalanceRunning: "Daten werden auf leerere Platten verschoben. Der Schutz bleibt vollständig.",
   rebalanceWaiting: "Weitere Daten werden erst nach der Reparatur verschoben.",
   rebalancePaused: "Der Job „rebalance“ ist angehalten.",
-  rebalanceLimited: "Die Platten bleiben ungleich gefüllt, weil keine erlaubte Verschiebung hilft. „coffer admin rebalance status“ nennt den Grund.",
+  rebalanceLimited:
+    "Die Platten bleiben ungleich gefüllt, weil keine erlaubte Verschiebung hilft. „coffer admin rebalance status“ nennt den Grund.",
   imbalance: "Unterschied im Füllstand",
   imbalancePoints: (now: number, planned: number) => `${now} Prozentpunkte, ${planned} nach allen Verschiebungen`,
   leftToMove: "Noch zu verschieben",
@@ -177,7 +178,8 @@ export const de: typeof en = {
   listDisk: "Tragen Sie den Pfad in der Konfiguration des Dataservers unter „disks“ ein.",
   restartServer: "Starten Sie den Server neu. Der Speicher ist einige Sekunden nicht verfügbar.",
   restartNode: "Starten Sie den Dataserver neu, solange die Redundanz vollständig ist, und immer nur einen.",
-  diskAppears: "Die Platte erscheint auf dieser Seite und erhält neue Volumes. Vorhandene Daten werden auf sie verschoben, bis die Platten gleichmäßig gefüllt sind.",
+  diskAppears:
+    "Die Platte erscheint auf dieser Seite und erhält neue Volumes. Vorhandene Daten werden auf sie verschoben, bis die Platten gleichmäßig gefüllt sind.",
 
   startNode: "Starten Sie den Knoten wieder, oder fügen Sie einen anderen hinzu und entfernen Sie diesen.",
   drain: "Leeren",

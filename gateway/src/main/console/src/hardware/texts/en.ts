@@ -102,7 +102,8 @@ export const en = {
   rebalanceRunning: "Data are moving to emptier disks. Protection stays complete.",
   rebalanceWaiting: "No further data move until repair has finished.",
   rebalancePaused: "The job “rebalance” is paused.",
-  rebalanceLimited: "The disks stay uneven, because no permitted move would help. “coffer admin rebalance status” gives the reason.",
+  rebalanceLimited:
+    "The disks stay uneven, because no permitted move would help. “coffer admin rebalance status” gives the reason.",
   imbalance: "Difference in fill",
   imbalancePoints: (now: number, planned: number) => `${now} percentage points, ${planned} after all moves`,
   leftToMove: "Left to move",
@@ -169,7 +170,8 @@ export const en = {
   listDisk: "Add its path to “disks” in the dataserver's configuration.",
   restartServer: "Restart the server. The store is unavailable for some seconds.",
   restartNode: "Restart the dataserver while redundancy is complete, and only one at a time.",
-  diskAppears: "The disk appears on this page and gets new volumes. Existing data move to it until the disks are evenly filled.",
+  diskAppears:
+    "The disk appears on this page and gets new volumes. Existing data move to it until the disks are evenly filled.",
 
   startNode: "Start the node again, or add another in its place and remove this one.",
   drain: "Drain",

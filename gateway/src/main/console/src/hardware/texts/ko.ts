@@ -103,7 +103,8 @@ export const ko: typeof en = {
   rebalanceRunning: "데이터를 여유가 더 많은 디스크로 옮기고 있습니다. 보호 수준은 그대로 유지됩니다.",
   rebalanceWaiting: "복구가 끝날 때까지 데이터를 더 옮기지 않습니다.",
   rebalancePaused: "“rebalance” 작업이 일시 중지되었습니다.",
-  rebalanceLimited: "허용된 이동으로는 개선할 수 없어 디스크 사용률이 고르지 않습니다. “coffer admin rebalance status”에서 이유를 확인하세요.",
+  rebalanceLimited:
+    "허용된 이동으로는 개선할 수 없어 디스크 사용률이 고르지 않습니다. “coffer admin rebalance status”에서 이유를 확인하세요.",
   imbalance: "사용률 차이",
   imbalancePoints: (now: number, planned: number) => `현재 ${now}%p, 모든 이동 후 ${planned}%p`,
   leftToMove: "남은 이동량",
@@ -167,7 +168,8 @@ export const ko: typeof en = {
   listDisk: "데이터 서버 설정의 “disks”에 경로를 추가하세요.",
   restartServer: "서버를 다시 시작하세요. 몇 초 동안 저장소를 쓸 수 없습니다.",
   restartNode: "중복성이 완전할 때 데이터 서버를 한 번에 하나씩 다시 시작하세요.",
-  diskAppears: "디스크가 이 페이지에 나타나고 새 볼륨을 받습니다. 디스크 사용률이 고르게 될 때까지 기존 데이터가 이 디스크로 이동합니다.",
+  diskAppears:
+    "디스크가 이 페이지에 나타나고 새 볼륨을 받습니다. 디스크 사용률이 고르게 될 때까지 기존 데이터가 이 디스크로 이동합니다.",
 
   startNode: "노드를 다시 시작하거나 다른 노드를 추가하고 이 노드를 제거하세요.",
   drain: "비우기",
