@@ -1,6 +1,7 @@
 package io.coffer.common.chunk;
 
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.MemberBytes;
 import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;

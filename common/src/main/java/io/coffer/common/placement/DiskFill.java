@@ -1,10 +1,10 @@
 package io.coffer.common.placement;
 
 import io.coffer.common.chunk.DiskStatus;
-import io.coffer.common.chunk.MemberBytes;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.MemberBytes;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;

@@ -1,6 +1,6 @@
 package io.coffer.dataserver.chunk;
 
-import io.coffer.common.chunk.MemberBytes;
+import io.coffer.common.cluster.MemberBytes;
 import io.coffer.common.id.VolumeId;
 import io.coffer.dataserver.disk.LocalDisk;
 import io.coffer.dataserver.disk.Segment;

@@ -3,8 +3,8 @@ package io.coffer.dataserver.chunk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.coffer.common.chunk.MemberBytes;
 import io.coffer.common.chunk.wire.ChunkCodec;
+import io.coffer.common.cluster.MemberBytes;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import java.util.Map;

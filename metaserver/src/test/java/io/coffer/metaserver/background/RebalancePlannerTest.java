@@ -3,10 +3,10 @@ package io.coffer.metaserver.background;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.chunk.DiskStatus;
-import io.coffer.common.chunk.MemberBytes;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.MemberBytes;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairStatus;
 import io.coffer.common.cluster.Spread;

@@ -1,9 +1,9 @@
 package io.coffer.common.metadata.wire;
 
 import io.coffer.common.chunk.DiskStatus;
-import io.coffer.common.chunk.MemberBytes;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.MemberBytes;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.codec.IdCodec;

@@ -3,11 +3,11 @@ package io.coffer.gateway.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.chunk.DiskStatus;
-import io.coffer.common.chunk.MemberBytes;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.MemberBytes;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionPolicy;

@@ -1,4 +1,4 @@
-package io.coffer.common.chunk;
+package io.coffer.common.cluster;
 
 import io.coffer.common.id.VolumeId;
 import io.coffer.proto.rpc.ChunkMessages;
