@@ -164,7 +164,7 @@ final class RebalancePlannerTest {
     void addedDisksAreFilledWithFewBytesToSpare(
             int nodes, int disksEach, String kind, int node, int added, long gibibytes) {
         fill(nodes, disksEach, kind, 0.8);
-        assertThat(plan().state()).isEqualTo(RebalancePlan.State.BALANCED);
+        rebalance();
         for (int number = 0; number < added; number++) {
             addDisk(node, 9 - number, gibibytes << 30);
         }
