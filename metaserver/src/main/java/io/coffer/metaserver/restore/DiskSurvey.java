@@ -46,6 +46,7 @@ public final class DiskSurvey {
     private final Map<Member.Location, DiskStatus> disks = new LinkedHashMap<>();
     private final LaterCopies laterCopies;
     private @Nullable Successors successors;
+    private @Nullable LaterVolumes laterVolumes;
     private Unknown unknown = new Unknown(0, 0, Long.MAX_VALUE, 0);
 
     /** A disk that has chunks of one slot of a volume. */
@@ -78,7 +79,7 @@ public final class DiskSurvey {
         for (DiskStatus disk : own) {
             Member.Location location = new Member.Location(node.id(), disk.disk());
             try {
-                list(location, chunks);
+                list(node, location, chunks);
                 keepLatest(location, disk);
             } catch (ChunkException e) {
                 trouble.accept("The disk at " + disk.path() + " can't be looked at: " + e.getMessage());
@@ -96,7 +97,7 @@ public final class DiskSurvey {
         }
     }
 
-    private void list(Member.Location location, ChunkStore chunks) throws ChunkException {
+    private void list(Node node, Member.Location location, ChunkStore chunks) throws ChunkException {
         Successors later = successors();
         List<ChunkDescriptor> page = chunks.list(location.disk(), null, Long.MAX_VALUE, PAGE);
         while (!page.isEmpty()) {
@@ -105,7 +106,10 @@ public final class DiskSurvey {
                 ChunkAddress address = chunk.address();
                 if (metadata.knows(address.extent())) {
                     note(tx, Placed.of(address), new Holder(address.index(), location));
-                } else if (!later.offer(tx, location, chunk)) {
+                    continue;
+                }
+                laterVolumes().note(node, chunk);
+                if (!later.offer(tx, location, chunk)) {
                     noteUnknown(address.extent(), chunk.length());
                     laterCopies.offer(tx, location, chunk, chunks);
                 }
@@ -121,6 +125,14 @@ public final class DiskSurvey {
             successors = new Successors(metadata, this, scratch);
         }
         return successors;
+    }
+
+    /** Made at its first use, like {@link #successors}. */
+    LaterVolumes laterVolumes() {
+        if (laterVolumes == null) {
+            laterVolumes = new LaterVolumes(metadata.map());
+        }
+        return laterVolumes;
     }
 
     LaterCopies laterCopies() {

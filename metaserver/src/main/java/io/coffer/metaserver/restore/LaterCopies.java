@@ -11,7 +11,6 @@ import io.coffer.common.erasure.ErasureCode;
 import io.coffer.common.erasure.PackIndex;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.Packing;
@@ -25,10 +24,7 @@ import io.coffer.metaserver.store.Table;
 import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -55,10 +51,9 @@ final class LaterCopies {
 
     private final GroupStore scratch;
     private final FoundChunks chunks = new FoundChunks();
-    private final Map<VolumeId, ProtectionScheme> schemes = new HashMap<>();
 
     /** A copy of some stored bytes, and the disks that have chunks of its extent. */
-    record Copy(ExtentSlice slice, ProtectionScheme scheme, List<DiskSurvey.Holder> holders) {}
+    record Copy(ExtentSlice slice, List<DiskSurvey.Holder> holders) {}
 
     LaterCopies(GroupStore scratch) {
         this.scratch = scratch;
@@ -70,7 +65,7 @@ final class LaterCopies {
         ChunkAddress address = chunk.address();
         FoundChunks.Placed placed = FoundChunks.Placed.of(address);
         DiskSurvey.Holder holder = new DiskSurvey.Holder(address.index(), location);
-        schemes.putIfAbsent(address.volume(), chunk.scheme());
+
         chunks.add(
                 tx, key(WHOLE, address.extent().low(), chunk.extentLength(), 0).array(), placed, holder);
         if (PackIndex.mayBePack(address.extent()) && chunk.scheme() instanceof ProtectionScheme.ErasureCoded code) {
@@ -147,7 +142,7 @@ final class LaterCopies {
         List<Copy> copies = new ArrayList<>();
         chunks.each(reader, key(WHOLE, slice.origin(), length, 0).array(), (placed, holders) -> {
             if (slice.packing() != null || placed.extent().succeeds(slice.extent())) {
-                copies.add(copy(
+                copies.add(new Copy(
                         new ExtentSlice(placed.extent(), placed.volume(), slice.owner(), length, 0, length), holders));
             }
         });
@@ -156,13 +151,9 @@ final class LaterCopies {
             chunks.each(
                     reader,
                     key(PACKS, packed.extent(), 0).array(),
-                    (placed, holders) -> copies.add(copy(slice.stored().movedTo(packed), holders)));
+                    (placed, holders) -> copies.add(new Copy(slice.stored().movedTo(packed), holders)));
         }
         return copies;
-    }
-
-    private Copy copy(ExtentSlice slice, List<DiskSurvey.Holder> holders) {
-        return new Copy(slice, Objects.requireNonNull(schemes.get(slice.volume())), holders);
     }
 
     private static byte[] head(ExtentId pack, int piece) {

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.restore;
 
+import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Sites;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
@@ -116,8 +117,8 @@ final class MovedRuns {
         }
         LaterCopies.Copy later = null;
         for (LaterCopies.Copy copy : survey.laterCopies().of(slice)) {
-            Volume known = volumes.get(copy.slice().volume());
-            int itsSpare = survey.spare(known == null ? copy.scheme() : known.scheme(), copy.holders());
+            int itsSpare =
+                    survey.spare(survey.laterVolumes().scheme(copy.slice().volume()), copy.holders());
             if (itsSpare > least) {
                 later = copy;
                 best = copy.slice();
@@ -140,12 +141,14 @@ final class MovedRuns {
 
     private void adopt(LaterCopies.Copy copy, Sites sites) {
         ExtentSlice slice = copy.slice();
+        ProtectionScheme scheme = survey.laterVolumes().scheme(slice.volume());
         Transaction tx = scratch.begin();
         for (DiskSurvey.Holder holder : copy.holders()) {
             survey.note(tx, new FoundChunks.Placed(slice.extent(), slice.volume()), holder);
-            survey.recognise(Math.ceilDiv(slice.lengthOnDisks(), copy.scheme().readQuorum()));
+            survey.recognise(Math.ceilDiv(slice.lengthOnDisks(), scheme.readQuorum()));
         }
         scratch.commit(tx, DiskSurvey.SCRATCH_INDEX);
-        needed.putIfAbsent(slice.volume(), new VolumeKind(copy.scheme(), null, sites));
+        needed.computeIfAbsent(
+                slice.volume(), id -> survey.laterVolumes().kind(id, new VolumeKind(scheme, null, sites)));
     }
 }

@@ -51,7 +51,7 @@ final class Successors {
     private final DiskSurvey survey;
     private final GroupStore scratch;
     private final FoundChunks chunks = new FoundChunks();
-    private final Map<VolumeId, ProtectionScheme> schemes = new HashMap<>();
+    private final Map<VolumeId, ProtectionScheme> layouts = new HashMap<>();
 
     private record Candidate(Placed placed, ProtectionScheme scheme, List<Holder> holders, int spare) {}
 
@@ -60,7 +60,9 @@ final class Successors {
         this.metadata = metadata;
         this.survey = survey;
         this.scratch = scratch;
-        metadata.map().volumes().forEach((id, volume) -> schemes.put(id, volume.scheme()));
+        metadata.map()
+                .volumes()
+                .forEach((id, volume) -> layouts.put(id, volume.scheme().layout()));
         eachPage((store, page) -> {
             Transaction tx = scratch.begin();
             for (ExtentSlice standIn : page) {
@@ -88,11 +90,8 @@ final class Successors {
         Long high = tx.get(Tables.NUMBERS, key(STAND_INS, extent, chunk.extentLength()));
         if (high == null
                 || !extent.succeeds(new ExtentId(high, extent.low()))
-                || address.index()
-                        >= schemes.getOrDefault(address.volume(), scheme).width()
                 || chunk.length() != chunkLength(chunk.extentLength(), scheme)
-                || !scheme.equals(schemes.computeIfAbsent(address.volume(), volume -> scheme)
-                        .layout())) {
+                || !scheme.equals(layouts.computeIfAbsent(address.volume(), volume -> scheme))) {
             return false;
         }
         chunks.add(
@@ -116,7 +115,8 @@ final class Successors {
                 best(candidates(standIn)).ifPresent(best -> {
                     best.holders().forEach(holder -> survey.note(tx, best.placed(), holder));
                     VolumeKind wanted = Objects.requireNonNull(standIn.standsInFor());
-                    volumes.putIfAbsent(best.placed().volume(), wanted.with(best.scheme()));
+                    volumes.computeIfAbsent(
+                            best.placed().volume(), id -> survey.laterVolumes().kind(id, wanted));
                 });
             }
             scratch.commit(tx, DiskSurvey.SCRATCH_INDEX);
@@ -174,7 +174,7 @@ final class Successors {
     private List<Candidate> candidates(ExtentSlice standIn) {
         List<Candidate> found = new ArrayList<>();
         chunks.each(scratch.begin(), key(CHUNKS, standIn.extent(), standIn.extentLength()), (placed, holders) -> {
-            ProtectionScheme scheme = Objects.requireNonNull(schemes.get(placed.volume()));
+            ProtectionScheme scheme = survey.laterVolumes().scheme(placed.volume());
             found.add(new Candidate(placed, scheme, holders, survey.spare(scheme, holders)));
         });
         return found;

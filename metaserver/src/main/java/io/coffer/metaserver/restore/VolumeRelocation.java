@@ -94,7 +94,7 @@ final class VolumeRelocation {
         }
         List<Member> members = IntStream.range(0, width)
                 .takeWhile(places::containsKey)
-                .mapToObj(this::member)
+                .mapToObj(slot -> withBacklog(slot, member(slot)))
                 .toList();
         if (members.size() == before) {
             return new Volume(volume.id(), volume.epoch(), volume.policy(), volume.scheme(), volume.state(), members);
@@ -142,16 +142,24 @@ final class VolumeRelocation {
         return slot < former.size() ? Optional.of(former.get(slot)) : Optional.empty();
     }
 
+    /**
+     * The map is copied at another moment than the objects, and every write in between puts an asynchronous member behind. Only the disks tell
+     * whether it has caught up, so it and the members that writes wait for must all have been listed.
+     */
+    private Member withBacklog(int slot, Member member) {
+        boolean mayLag = volume.scheme().isAsync(slot)
+                && !member.isBehindFromTheStart()
+                && IntStream.range(0, former.size())
+                        .filter(other -> other == slot || !volume.scheme().isAsync(other))
+                        .anyMatch(other -> !listed.contains(places.get(other)));
+        return mayLag ? member.behindSince(Member.BEHIND_AT_ANY_AGE) : member;
+    }
+
     private Member member(int slot) {
         Holder holder = new Holder(slot, Objects.requireNonNull(places.get(slot)));
         Member.Location location = holder.location();
         if (isAsBefore(holder) && (!listed.contains(location) || count(holder) == extents)) {
-            Member known = before(slot).orElseThrow();
-            // The map is copied at another moment than the objects, and every write in between puts such a member
-            // behind.
-            boolean mayLag =
-                    volume.scheme().isAsync(slot) && !listed.contains(location) && !known.isBehindFromTheStart();
-            return mayLag ? known.behindSince(Member.BEHIND_AT_ANY_AGE) : known;
+            return before(slot).orElseThrow();
         }
         Member.Location previous = secondPlace(slot, count(holder) < extents).orElse(null);
         if (count(holder) == 0) {

@@ -80,7 +80,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Restores of a backup that has a volume of three copies and one of {@code ec-3+2}, on disks 0 to 4. Disks 5 to 7 came later. Each has its own node. */
+/** Restores of a backup that has a volume of three copies and one of {@code ec-3+2}, on disks 0 to 4. Disks 5 to 7 came later. Each has its own node, and the first four are in another site than the rest. */
 final class CodedRestoreTest {
     private static final ClusterId CLUSTER = new ClusterId(new UUID(9, 9));
     private static final VolumeKind KIND = VolumeKind.parse("ec-3+2/rack");
@@ -103,6 +103,7 @@ final class CodedRestoreTest {
     private Bucket bucket;
     private RestoredMetadata restored;
     private long takenMillis;
+    private final List<Volume> alsoInTheBackup = new ArrayList<>();
 
     private static Member member(int disk) {
         return new Member(new NodeId(new UUID(0, disk + 1)), new DiskId(new UUID(1, disk + 1)));
@@ -115,7 +116,8 @@ final class CodedRestoreTest {
     }
 
     private static Node node(Member member) {
-        return new Node(member.node(), "site/rack/" + member.node(), "");
+        String site = member.node().value().getLeastSignificantBits() <= DISKS / 2 ? "uk" : "us";
+        return new Node(member.node(), site + "/rack/" + member.node(), "");
     }
 
     @BeforeEach
@@ -190,7 +192,7 @@ final class CodedRestoreTest {
                 ChunkAddress address = new ChunkAddress(member(bySlot[slot]).disk(), volume.id(), 1, extent, slot);
                 disks.write(new ChunkDescriptor(
                         address,
-                        volume.scheme(),
+                        volume.scheme().layout(),
                         Math.ceilDiv(length, volume.scheme().readQuorum()),
                         length));
             }
@@ -208,7 +210,9 @@ final class CodedRestoreTest {
                         temp.resolve("1").toString()),
                 temp.resolve("scratch").toString());
         addVolumesToTheBackup();
-        assertThat(restored.map().volumes()).containsOnlyKeys(COPIES.id(), CODED.id());
+        assertThat(restored.map().volumes())
+                .containsKeys(COPIES.id(), CODED.id())
+                .hasSize(2 + alsoInTheBackup.size());
         for (int disk = 0; disk < DISKS; disk++) {
             if (!List.of(away).contains(disk)) {
                 restored.survey()
@@ -241,6 +245,8 @@ final class CodedRestoreTest {
         }
         MapRows.put(tx, ClusterRows.VOLUMES, ClusterRows.volume(COPIES.id()), COPIES);
         MapRows.put(tx, ClusterRows.VOLUMES, ClusterRows.volume(CODED.id()), CODED);
+        alsoInTheBackup.forEach(
+                volume -> MapRows.put(tx, ClusterRows.VOLUMES, ClusterRows.volume(volume.id()), volume));
         restored.store(GroupId.SYSTEM).commit(tx, restored.store(GroupId.SYSTEM).applied());
     }
 
@@ -484,5 +490,42 @@ final class CodedRestoreTest {
         assertThat(sliceOf("b").extent()).isEqualTo(pack);
         assertThat(sliceOf("b").packing()).isEqualTo(new Packing(3 * LENGTH, 2 * LENGTH, second.low()));
         assertThat(restored.survey().unknown().chunks()).isZero();
+    }
+
+    @Test
+    void aLaterVolumeKeepsItsSchemeForEachSite() throws Exception {
+        VolumeKind kind = VolumeKind.parse("uk:ec-2+1,us:ec-2+1:async/host@uk,us");
+        alsoInTheBackup.add(volume(4, kind, 0, 1, 2, 4, 5, 6));
+        Volume later = volume(5, kind, 1, 2, 3, 5, 6, 7);
+        store(later, successor(put("converted", extent(COPIES))), 1, 2, 3, 5, 6, 7);
+        store(later, successor(put("coded", extent(COPIES).asStandInFor(kind))), 1, 2, 3, 5, 6, 7);
+
+        assertThat(restore()).isEmpty();
+        assertThat(VolumeKind.of(restored.map().volumes().get(later.id()))).isEqualTo(kind);
+        assertThat(membersOf(later)).isEqualTo(later.members());
+        assertThat(restored.survey().unknown().chunks()).isZero();
+    }
+
+    @Test
+    void theSecondSiteAloneRestoresVolumesOfAPolicyThatTheBackupLacks() throws Exception {
+        Volume coded = volume(4, VolumeKind.parse("uk:ec-2+1,us:ec-2+1@uk,us"), 1, 2, 3, 5, 6, 7);
+        store(coded, successor(put("coded", extent(COPIES))), 1, 2, 3, 5, 6, 7);
+        Volume copies = volume(5, VolumeKind.parse("a:4,b:1,us:1@a,b,us"), 0, 1, 2, 3, 4, 5);
+        store(copies, successor(put("copies", extent(COPIES))), 0, 1, 2, 3, GONE, 5);
+
+        assertThat(restore(0, 1, 2, 3)).isEmpty();
+        assertThat(restored.map().volumes().get(coded.id()).policy()).isEqualTo(coded.policy());
+        assertThat(membersOf(coded)).endsWith(member(5), member(6), member(7));
+    }
+
+    @Test
+    void anAsynchronousSiteIsNotCurrentWhileTheOtherSiteMayHaveMore() throws Exception {
+        Volume volume = volume(4, VolumeKind.parse("uk:2,us:1:async@uk,us"), 0, 1, 4);
+        alsoInTheBackup.add(volume);
+        store(volume, put("arrived", extent(volume)), 0, 1, 4);
+        store(volume, put("backlog", extent(volume)), 0, 1);
+
+        assertThat(restore(0, 1, 2, 3)).containsExactly("backlog");
+        assertThat(membersOf(volume).getLast()).isEqualTo(member(4).behindSince(Member.BEHIND_AT_ANY_AGE));
     }
 }
