@@ -7,14 +7,17 @@ import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.RepairStatus;
 import io.coffer.common.cluster.UnsettledMember;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import java.util.ArrayList;
-import java.util.DoubleSummaryStatistics;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /** The moves of rebalancing that are under way and that are planned, and their outcome. Immutable. */
 public final class RebalancePlan {
@@ -64,6 +67,9 @@ public final class RebalancePlan {
     private final List<Outcome> disks = new ArrayList<>();
     private final Map<DiskId, Traffic> arriving = new HashMap<>();
     private final Map<DiskId, Traffic> leaving = new HashMap<>();
+    /** The groups of disks that are expected to have the same fill. */
+    private final Collection<List<Outcome>> peers;
+
     private final boolean repairRuns;
     private final long bytesPerSecond;
 
@@ -96,8 +102,26 @@ public final class RebalancePlan {
                     in.getOrDefault(id, 0L) + arriving(id).bytes(),
                     out.getOrDefault(id, 0L) + leaving(id).bytes()));
         });
+        boolean bySite = keepsDataFromASite(map);
+        peers = disks.stream()
+                .collect(Collectors.groupingBy(
+                        one -> bySite ? map.site(one.disk().node()) : ""))
+                .values();
         repairRuns = UnsettledMember.of(map).stream().anyMatch(member -> isBeingFilled(map, member));
         bytesPerSecond = arriving.isEmpty() || repairRuns ? 0 : sizes.filledBytesPerSecond();
+    }
+
+    /** Whether some members may not move to every site, so that the sites differ in fill by design. */
+    private boolean keepsDataFromASite(ClusterMap map) {
+        Set<String> sites =
+                disks.stream().map(one -> map.site(one.disk().node())).collect(Collectors.toSet());
+        return sites.size() > 1
+                && map.volumes().values().stream()
+                        .map(VolumeKind::of)
+                        .distinct()
+                        .flatMap(kind -> kind.parts().stream())
+                        .anyMatch(part ->
+                                !part.sites().isAny() && !part.sites().names().containsAll(sites));
     }
 
     /** Repair that lacks sources or room takes no bandwidth, and rebalancing may even make room for it. */
@@ -156,7 +180,7 @@ public final class RebalancePlan {
         return Math.ceilDiv(busiest, ASSUMED_BYTES_PER_SECOND);
     }
 
-    /** The difference between the used parts of the fullest and the emptiest disk. */
+    /** The difference between the used parts of the fullest and the emptiest disk; within one site if policies keep data in their sites. */
     public double imbalance() {
         return range(Outcome::now);
     }
@@ -167,8 +191,11 @@ public final class RebalancePlan {
     }
 
     private double range(ToDoubleFunction<Outcome> fill) {
-        DoubleSummaryStatistics all = disks.stream().mapToDouble(fill).summaryStatistics();
-        return disks.isEmpty() ? 0 : all.getMax() - all.getMin();
+        return peers.stream()
+                .map(group -> group.stream().mapToDouble(fill).summaryStatistics())
+                .mapToDouble(group -> group.getMax() - group.getMin())
+                .max()
+                .orElse(0);
     }
 
     public State state() {

@@ -48,6 +48,10 @@ final class RebalancePlannerTest {
 
     private void fill(int nodes, int disksEach, String kind, double part) {
         topology = Topology.racks(nodes, 100, disksEach);
+        fill(kind, part);
+    }
+
+    private void fill(String kind, double part) {
         List.copyOf(topology.disks.keySet()).forEach(disk -> resize(disk, 4 * TIB));
         report();
         while (fills().getAverage() < part) {
@@ -241,5 +245,34 @@ final class RebalancePlannerTest {
         topology.set(1, Node.State.UP);
         topology.change(volume.id(), 0, Member::withMissedWrites);
         assertThat(RepairStatus.of(topology.map()).isHealthy()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            uk:3,us:1:async@uk,us | uk
+            uk:3,us:1@uk,us       | us
+            """)
+    void eachSiteIsEvenedOutByItself(String kind, String growing) {
+        for (int node = 1; node <= 10; node++) {
+            topology.node(node, (node <= 5 ? "uk" : "us") + "/rack/host" + node, 1);
+        }
+        fill(kind, 0.5);
+        rebalance();
+        assertThat(fills().getMax() - fills().getMin()).isGreaterThan(0.3);
+        assertThat(plan().state()).isEqualTo(RebalancePlan.State.BALANCED);
+
+        topology.node(11, growing + "/rack/host11", 0);
+        addDisk(11, 0, 4 * TIB);
+        double necessary = topology.disks.values().stream()
+                        .filter(disk -> topology.map().site(disk.node()).equals(growing))
+                        .mapToDouble(disk -> disk.totalBytes() - disk.freeBytes())
+                        .sum()
+                / 6;
+        assertThat(plan().imbalance()).isGreaterThan(0.2);
+
+        assertThat(rebalance() / necessary).isBetween(0.8, 1.2);
+        assertThat(plan().imbalance()).isLessThanOrEqualTo(0.05);
+        assertThat(plan().state()).isEqualTo(RebalancePlan.State.BALANCED);
+        assertThat(Spread.crowdedVolumes(topology.map())).isZero();
     }
 }
