@@ -27,7 +27,9 @@ public final class VolumeLoss {
         IntPredicate complete =
                 volume.slots(hasPrevious.or(Member::isCurrent).or(member -> !map.answers(member.location())));
         IntPredicate intact = volume.slots(member -> !member.isBehindFromTheStart());
-        return !scheme.isAlwaysReadable(left.and(complete), left.and(intact));
+        // An asynchronous site loses only its backlog, and completes the volume without it.
+        return !scheme.isAlwaysReadable(left.and(complete), left.and(intact))
+                && !scheme.isReadQuorum(left.and(intact).and(scheme::isAsync));
     }
 
     /** The disks of a volume that an operator has declared lost. */
