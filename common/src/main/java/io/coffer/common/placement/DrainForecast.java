@@ -6,6 +6,7 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.PerSiteScheme;
 import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
@@ -105,16 +106,32 @@ public final class DrainForecast {
 
     /** Says with numbers why some draining disks cannot be emptied; empty if they can. */
     public Optional<String> obstacle(Predicate<Disk> drained) {
-        List<Departure> asked = departures.stream()
+        List<Departure> own = departures.stream()
                 .filter(departure -> Optional.ofNullable(
                                 map.disks().get(departure.slot().member().disk()))
                         .filter(drained)
                         .isPresent())
                 .toList();
+        List<Departure> asked =
+                Stream.concat(own.stream(), awaitedInOtherSites(own)).distinct().toList();
         if (asked.stream().allMatch(Departure::fits) || isDataserverJoining()) {
             return Optional.empty();
         }
         return lackOfDomains(asked).or(() -> Optional.of(lackOfSpace(asked)));
+    }
+
+    /** A drain waits until the lost members of its volumes are replaced. In its own site they compete for the same disks, but elsewhere they do not. */
+    private Stream<Departure> awaitedInOtherSites(List<Departure> own) {
+        Set<VolumeId> waiting = own.stream()
+                .map(Departure::slot)
+                .filter(slot -> slot.volume().scheme() instanceof PerSiteScheme
+                        && !map.isGone(slot.member().location()))
+                .map(slot -> slot.volume().id())
+                .collect(Collectors.toSet());
+        return departures.stream()
+                .filter(departure -> !departure.fits()
+                        && waiting.contains(departure.slot().volume().id())
+                        && map.isGone(departure.slot().member().location()));
     }
 
     /** A dataserver registers itself before its disks. */

@@ -163,4 +163,21 @@ final class NodeWatchTest {
         assertThat(state(B)).isEqualTo(Node.State.LOST);
         assertThat(metadata.map().nodes().get(B).isInMaintenance()).isFalse();
     }
+
+    @Test
+    void maintenanceEndsEarlyIfTheRemainingChunksOfTwoSitesAreTheSamePieces() throws Exception {
+        Topology topology = Topology.racks(6, 1, 1);
+        topology.volume("a:ec-2+1,b:ec-2+1", 10, 20, 30, 40, 50, 60);
+        metadata.given().map(topology.map());
+        NodeId third = topology.nodes.get(3).id();
+        NodeId fourth = topology.nodes.get(4).id();
+        NodeId sixth = topology.nodes.get(6).id();
+        maintain(B, Duration.ofHours(1));
+
+        pass(LOST_AFTER.multipliedBy(2), A, third, fourth, sixth);
+        assertThat(state(B)).isEqualTo(Node.State.DOWN);
+
+        pass(LOST_AFTER.multipliedBy(2), A, third, sixth);
+        assertThat(state(B)).isEqualTo(Node.State.LOST);
+    }
 }

@@ -334,4 +334,54 @@ final class DrainRoutesTest extends AdminFixture {
         refused(post("disks/none/drain"), 404, "NoSuchDisk");
         assertThat(group.map()).isEqualTo(before);
     }
+
+    /** Nodes 1 to 4 are in site uk, and 5 and 6 in site us. */
+    private void twoSites(String scheme) {
+        finishTheUpgrade();
+        for (int number = 1; number <= 6; number++) {
+            String location = (number <= 4 ? "uk" : "us") + "/r/h" + number;
+            group.given()
+                    .node(new Node(
+                            nodeId(number),
+                            Node.Role.DATASERVER,
+                            "n" + number,
+                            location,
+                            "h:1",
+                            "",
+                            Node.State.UP,
+                            false));
+            disk(number, number, 60);
+        }
+        ProtectionPolicy standard = ProtectionPolicy.of(ProtectionScheme.parseWithSites(scheme));
+        group.tell(new ProtectionCommand.CreatePolicy(
+                new ProtectionPolicy("both", standard.large(), standard.small(), 0, null, standard.sites())));
+        volume(1, standard.kindFor(0).toString(), 1, 2, 3, 5, 6);
+    }
+
+    @Test
+    void aDrainNeedsADiskInItsOwnSiteAndOneForEachLostMemberElsewhere() {
+        twoSites("uk:3,us:2");
+        conflict(post("nodes/n5/drain"), "DrainCannotFinish", "in site us");
+        done(post("nodes/n1/drain"));
+        done(post("nodes/n1/undrain"));
+
+        stop(6, Node.State.LOST);
+        conflict(post("nodes/n1/drain"), "DrainCannotFinish", "in site us");
+    }
+
+    @Test
+    void aMaintenanceIsRefusedWithTheNumbersOfItsSite() {
+        twoSites("uk:3,us:2");
+        assertThat(maintain(5, "").text()).contains("they need 2 of 2 members in site us, and at most 1 would be left");
+    }
+
+    @Test
+    void aWholeAsynchronousSiteMayBeInMaintenance() {
+        twoSites("uk:3,us:2:async");
+        for (int node : new int[] {5, 6, 1}) {
+            maintain(node, "");
+            assertThat(group.map().nodes().get(nodeId(node)).isInMaintenance()).isTrue();
+        }
+        assertThat(maintain(2, "").text()).contains("they need 2 of 3 members in site uk, and at most 1 would be left");
+    }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The effects on clients if one node is down, together with all nodes that are in maintenance. */
@@ -62,9 +63,7 @@ final class NodeAbsence {
                                         first.id().value(),
                                         first.scheme(),
                                         first.scheme().readQuorum(),
-                                        first.members().stream()
-                                                .filter(member -> RepairStatus.isFullyReadable(without, member))
-                                                .count()));
+                                        first.scheme().distinct(RepairStatus.readableSlots(without, first))));
     }
 
     private Stream<String> unwritable(List<Volume> own, String configured) {
@@ -77,13 +76,24 @@ final class NodeAbsence {
                                 && choices(policy, kind).anyMatch(choice -> takesWrites(before, choice))
                                 && choices(policy, kind).noneMatch(choice -> takesWrites(after, choice))))
                 .distinct()
-                .map(kind ->
-                        "no volume of %s would take writes (they need %d of %d members, and at most %d would be left)"
-                                .formatted(
-                                        kind,
-                                        kind.scheme().writeQuorum(),
-                                        kind.scheme().width(),
-                                        mostWritableMembers(kind)));
+                .map(this::shortage);
+    }
+
+    /** Under a scheme for each site, the numbers are those of the node's site. */
+    private String shortage(VolumeKind kind) {
+        List<VolumeKind> parts = kind.parts();
+        int own = IntStream.range(0, parts.size())
+                .filter(part -> parts.get(part).sites().include(node))
+                .findFirst()
+                .orElse(0);
+        VolumeKind part = parts.get(own);
+        return "no volume of %s would take writes (they need %d of %d members%s, and at most %d would be left)"
+                .formatted(
+                        kind,
+                        part.scheme().writeQuorum(),
+                        part.scheme().width(),
+                        parts.size() > 1 ? " in " + part.sites().inWords() : "",
+                        mostWritableMembers(kind, own));
     }
 
     private static Stream<VolumeKind> choices(ProtectionPolicy policy, VolumeKind kind) {
@@ -96,12 +106,13 @@ final class NodeAbsence {
                 .isPresent();
     }
 
-    private long mostWritableMembers(VolumeKind kind) {
+    private long mostWritableMembers(VolumeKind kind, int part) {
         return without.volumes().values().stream()
                 .filter(volume -> volume.state() == Volume.State.OPEN
                         && VolumeKind.of(volume).equals(kind))
-                .mapToLong(volume -> volume.members().stream()
-                        .filter(member -> VolumePlacement.takesWrites(without, member.location()))
+                .mapToLong(volume -> IntStream.range(0, volume.members().size())
+                        .filter(slot -> kind.partOf(slot) == part)
+                        .filter(volume.slots(member -> VolumePlacement.takesWrites(without, member.location())))
                         .count())
                 .max()
                 .orElse(0);
