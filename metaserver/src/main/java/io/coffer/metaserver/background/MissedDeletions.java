@@ -5,11 +5,14 @@ import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.PerSiteScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Recognizes the orphans that a disk has because it missed their deletion. Lost metadata leave an extent on all members of its volume, whereas a missed
@@ -32,7 +35,7 @@ final class MissedDeletions {
             return false;
         }
         int having = 1;
-        int lacking = 0;
+        BitSet lacking = new BitSet();
         for (int index = 0; index < volume.members().size(); index++) {
             Member member = volume.members().get(index);
             Optional<ChunkStore> store =
@@ -45,12 +48,21 @@ final class MissedDeletions {
                         .has(new ChunkAddress(member.disk(), volume.id(), volume.epoch(), orphan.extent(), index))) {
                     having++;
                 } else if (member.isCurrent() || orphan.extent().birthMillis() < member.behindSinceMillis()) {
-                    lacking++;
+                    lacking.set(index);
                 }
             } catch (ChunkException e) {
                 silent.add(member.disk());
             }
         }
-        return lacking >= having;
+        return lacking.cardinality() >= having || isLackingInAWholeSite(volume, lacking);
+    }
+
+    /** A site that was away has missed deletions on all its members, which may be the majority. */
+    private static boolean isLackingInAWholeSite(Volume volume, BitSet lacking) {
+        return volume.scheme() instanceof PerSiteScheme scheme
+                && IntStream.range(0, scheme.terms().size())
+                        .filter(term -> !scheme.terms().get(term).async())
+                        .anyMatch(term -> IntStream.range(0, scheme.width())
+                                .allMatch(slot -> scheme.termOf(slot) != term || lacking.get(slot)));
     }
 }

@@ -425,4 +425,31 @@ final class OrphanCollectorTest {
         cluster.loseMetadata();
         metadata.given().map(map);
     }
+
+    @Test
+    void aSiteWithMostOfTheCopiesCarriesOutTheDeletionsThatItMissed() throws Exception {
+        DiskId third = new DiskId(new UUID(2, 3));
+        cluster.addDisk(NODE, third);
+        ProtectionScheme scheme = ProtectionScheme.parseWithSites("a:1,b:2:async");
+        Volume volume = new Volume(
+                new VolumeId(2),
+                1,
+                scheme.toString(),
+                scheme,
+                Volume.State.OPEN,
+                List.of(new Member(NODE, FIRST), new Member(NODE, SECOND), new Member(NODE, third)));
+        metadata.given().volume(volume);
+        for (int i = 0; i < 20; i++) {
+            ExtentId deleted = ExtentId.create(time.millis(), random);
+            cluster.write(volume, deleted);
+            cluster.chunks.get(FIRST).remove(deleted);
+        }
+        time.advance(Duration.ofHours(26));
+
+        pass();
+
+        assertThat(on(SECOND)).isEmpty();
+        assertThat(on(third)).isEmpty();
+        assertThat(cluster.heldOrphans()).isEqualTo(HeldOrphans.NONE);
+    }
 }
