@@ -220,7 +220,7 @@ public final class ExtentPlacer {
     /** Once disks are full, temporary replicas on the almost full rest would use up the room that their coding needs. */
     private boolean takesLastRoom(ClusterMap map, Destination destination, Volume volume) {
         return destination.standIn() != null
-                && volume.scheme() instanceof ProtectionScheme.Replicated
+                && volume.scheme().layout() instanceof ProtectionScheme.Replicated
                 && map.leastFreeFraction(volume) < MIN_FREE_FOR_STAND_INS
                 && map.disks().values().stream()
                         .anyMatch(disk ->

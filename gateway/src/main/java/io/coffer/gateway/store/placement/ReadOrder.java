@@ -62,16 +62,11 @@ public final class ReadOrder {
 
     /** Otherwise, reading around a slow disk would wait for members that do not answer at all. */
     private static boolean sufficesWithoutSlowDisks(ClusterMap map, Volume volume, Predicate<Member.Location> avoided) {
-        int prompt = 0;
-        for (Member member : volume.members()) {
-            if (member.isCurrent()
-                    && !map.isSlow(member.disk())
-                    && map.answers(member.location())
-                    && !avoided.test(member.location())) {
-                prompt++;
-            }
-        }
-        return prompt >= volume.scheme().readQuorum();
+        return volume.scheme()
+                .isReadQuorum(volume.slots(member -> member.isCurrent()
+                        && !map.isSlow(member.disk())
+                        && map.answers(member.location())
+                        && !avoided.test(member.location())));
     }
 
     /** How many parts of a location are compared. */

@@ -5,6 +5,7 @@ import io.coffer.common.cluster.Exposure;
 import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.RepairStatus;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.VolumeId;
@@ -69,10 +70,10 @@ final class PolicyLayout {
         return volume.members().stream().noneMatch(member -> map.isNearlyFull(member.disk()));
     }
 
-    /** Whether all members of a slice's volume are complete and reachable. */
+    /** Whether all members of a slice's volume are reachable and complete, apart from the backlog of an asynchronous site. */
     boolean isHealthy(ExtentSlice slice) {
         Volume volume = map.volumes().get(slice.volume());
-        return volume != null && Exposure.of(map, volume).missing() == 0;
+        return volume != null && (Exposure.of(map, volume).missing() == 0 || RepairStatus.isHealthy(map, volume));
     }
 
     /** Whether stored bytes are where the policy allows them. A stand-in counts if it will be coded as the policy says. */

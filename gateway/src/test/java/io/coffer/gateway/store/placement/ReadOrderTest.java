@@ -16,6 +16,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ReadOrderTest {
@@ -124,5 +126,20 @@ class ReadOrderTest {
         avoided.add(members[2].location());
         assertThat(numbers("", 1, members)).containsExactly(0, 1, 2);
         assertThat(order("", 1, members).getFirst().answers()).isTrue();
+    }
+
+    @Test
+    void twoSitesWithTheSamePieceDoNotReplaceASlowDisk() {
+        ProtectionScheme scheme = ProtectionScheme.parseWithSites("a:ec-2+1,b:ec-2+1");
+        List<Member> members =
+                IntStream.range(0, 6).mapToObj(slot -> member(place(slot))).toList();
+        Volume volume = new Volume(new VolumeId(1), 1, "p", scheme, Volume.State.OPEN, members);
+        disks.set(1, disks.get(1).withSlow(true));
+        Stream.of(2, 4, 5).forEach(slot -> avoided.add(members.get(slot).location()));
+
+        assertThat(ReadOrder.of(ClusterMap.of(1, nodes, disks, List.of(volume)), volume, avoided::contains, "", 0))
+                .filteredOn(ReadOrder.Copy::answers)
+                .extracting(ReadOrder.Copy::index)
+                .containsExactly(0, 1, 3);
     }
 }

@@ -1,0 +1,152 @@
+package io.coffer.gateway.store.object;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.ProtectionCommand;
+import io.coffer.common.metadata.rewrite.ConversionProgress;
+import io.coffer.gateway.core.error.RequestException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Conversions and packing under schemes for each site. Sites a and b have three further hosts each. */
+class SiteRewritesTest extends RewriteFixture {
+    private static final VolumeId OF_LARGE = new VolumeId(3);
+    private static final VolumeId OF_SMALL = new VolumeId(4);
+
+    private final List<Member> inSites = new ArrayList<>();
+    private final Map<String, byte[]> objects = new TreeMap<>();
+    private Bucket bucket;
+
+    private void define(String scheme) throws Exception {
+        for (int i = 0; i < 6; i++) {
+            Member member = new Member(new NodeId(new UUID(3, i)), new DiskId(new UUID(4, i)));
+            group.given().node(new Node(member.node(), (i < 3 ? "a" : "b") + "/r/" + i, "far:" + i));
+            group.given().disk(new Disk(member.disk(), member.node(), "/d", Disk.State.HEALTHY, 1 << 30, 1 << 30));
+            inSites.add(member);
+        }
+        ProtectionPolicy standard = ProtectionPolicy.of(ProtectionScheme.parseWithSites(scheme));
+        group.tell(new ProtectionCommand.CreatePolicy(new ProtectionPolicy(
+                "sites", standard.large(), standard.small(), standard.smallBelow(), null, standard.sites())));
+        add(OF_LARGE, standard.kindFor(LARGE), inSites);
+        if (!standard.small().equals(standard.large())) {
+            add(OF_SMALL, standard.kindFor(0), inSites.subList(1, 5));
+        }
+        maps.refresh();
+        bucket = newBucket("bucket");
+    }
+
+    private void add(VolumeId id, VolumeKind kind, List<Member> on) {
+        group.given().volume(new Volume(id, 1, kind.toString(), kind.scheme(), Volume.State.OPEN, on));
+    }
+
+    private void convert(String policy) throws Exception {
+        buckets.convert(bucket, policy);
+        finish(converter);
+        reclaim();
+        bucket = group.bucket("bucket");
+        assertThat(buckets.conversions(false).getFirst().progress().stage())
+                .isEqualTo(ConversionProgress.Stage.CONVERTED);
+    }
+
+    private void assertReadable() throws Exception {
+        for (String key : objects.keySet()) {
+            assertHas(bucket, key, objects.get(key));
+        }
+    }
+
+    private void loseFirstSite() {
+        inSites.subList(0, 3)
+                .forEach(member -> store.faults.put(member.disk(), Set.of(MemoryChunkStore.Fault.UNAVAILABLE)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a:3,b:3:async", "a:ec-2+1,b:ec-2+1:async", "a:ec-2+1,b:ec-2+1"})
+    void convertedObjectsAreInEverySiteAtOnceAndCanBeConvertedBack(String scheme) throws Exception {
+        define(scheme);
+        objects.put("inlined", put(bucket, "inlined", 10));
+        objects.put("small", put(bucket, "small", SMALL));
+        objects.put("large", put(bucket, "large", 2 * LARGE + 1));
+
+        convert("sites");
+        assertThat(members).allMatch(member -> store.chunksOn(member.disk()) == 0);
+        loseFirstSite();
+        assertReadable();
+
+        store.faults.clear();
+        convert("ec-4+2");
+        assertThat(inSites).allMatch(member -> store.chunksOn(member.disk()) == 0);
+        assertReadable();
+    }
+
+    @Test
+    void packsAreInEverySiteAtOnce() throws Exception {
+        define("a:ec-2+1,b:ec-2+1:async");
+        convert("sites");
+        for (int i = 0; i < 40; i++) {
+            objects.put("small-" + i, put(bucket, "small-" + i, SMALL));
+        }
+        ahead = ahead.plusHours(2);
+        finish(rewrites.packing(() -> hash -> true, Duration.ofHours(1)));
+        reclaim();
+
+        assertThat(slices(bucket, "small-0")).allMatch(slice -> slice.packing() != null);
+        loseFirstSite();
+        assertReadable();
+    }
+
+    @Test
+    void aBacklogDoesNotMakeSharedBytesBeCopiedTwice() throws Exception {
+        define("a:3,b:3:async");
+        Bucket other = newBucket("other");
+        put(bucket, "shared", LARGE);
+        share(bucket, "shared", other, "copy");
+        convert("sites");
+        put(bucket, "backlog", LARGE);
+        maps.refresh();
+
+        buckets.convert(other, "sites");
+        finish(converter);
+        assertThat(slices(other, "copy")).isEqualTo(slices(bucket, "shared"));
+    }
+
+    @Test
+    void temporaryCopiesDoNotTakeTheLastRoom() throws Exception {
+        define("a:ec-2+1,b:ec-2+1");
+        convert("sites");
+        for (Member member : inSites) {
+            boolean isFull = member.equals(inSites.getFirst());
+            group.given()
+                    .disk(new Disk(
+                            member.disk(),
+                            member.node(),
+                            "/d",
+                            isFull ? Disk.State.READ_ONLY : Disk.State.HEALTHY,
+                            100L << 30,
+                            isFull ? 0 : 8L << 30));
+        }
+        maps.refresh();
+
+        assertThatThrownBy(() -> put(bucket, "large", LARGE)).isInstanceOf(RequestException.class);
+        assertThat(store.chunks()).isZero();
+    }
+}
