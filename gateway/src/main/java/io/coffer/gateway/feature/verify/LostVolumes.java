@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the objects of the volumes that are beyond repair, one page for each call, and gives such volumes up. A listing first closes its volumes,
+ * Lists the objects of the volumes that are beyond repair, one page for each call, and gives such volumes up. A listing first makes its volumes read-only,
  * so that none gains an object behind the walk. Its totals are stored after the last page, and a volume is given up only on their basis.
  * Thread-safe.
  */
@@ -83,7 +83,7 @@ public final class LostVolumes {
                 .toList();
     }
 
-    /** Closes the volumes and returns the first page. If there are too many for one listing, those without a listing come first. */
+    /** Makes the volumes read-only and returns the first page. If there are too many for one listing, those without a listing come first. */
     public Page first() throws RefusedException, RequestException {
         ClusterMap map = maps.refresh();
         List<Volume> volumes = of(map).stream()
@@ -96,7 +96,7 @@ public final class LostVolumes {
         }
         List<VolumeListing> totals = new ArrayList<>();
         for (Volume volume : volumes) {
-            totals.add(VolumeListing.begin(close(volume)));
+            totals.add(VolumeListing.begin(makeReadOnly(volume)));
         }
         for (GroupId group : map.bucketGroups()) {
             metadata.submit(
@@ -107,18 +107,11 @@ public final class LostVolumes {
         return page(new Position(InBucket.start(""), totals));
     }
 
-    private Volume close(Volume volume) throws RefusedException, RequestException {
-        if (volume.state() != Volume.State.OPEN) {
+    private Volume makeReadOnly(Volume volume) throws RefusedException, RequestException {
+        if (volume.state() == Volume.State.READ_ONLY) {
             return volume;
         }
-        Volume closed = new Volume(
-                volume.id(),
-                volume.epoch(),
-                volume.policy(),
-                volume.scheme(),
-                Volume.State.READ_ONLY,
-                volume.members());
-        return metadata.submit(new VolumeCommand.UpdateVolume(closed, volume.epoch()))
+        return metadata.submit(new VolumeCommand.UpdateVolume(volume.with(Volume.State.READ_ONLY), volume.epoch()))
                 .volume();
     }
 

@@ -94,6 +94,16 @@ class LostVolumesTest extends ShelvedObjects {
     }
 
     @Test
+    void aVolumeThatWasClosedAtItsSizeCanBeGivenUp() throws Exception {
+        put("old", extent(copies, 10));
+        group.tell(new VolumeCommand.UpdateVolume(copies.with(Volume.State.CLOSED), copies.epoch()));
+        declareLost(copies, 0, 1, 2);
+        assertThat(list()).containsExactly("LOST old");
+        volumes.giveUp(copies.id(), false);
+        assertThat(group.map().volumes()).containsOnlyKeys(coded.id());
+    }
+
+    @Test
     void aDiskThatReturnsAtTheLastMomentStopsTheCommand() throws Exception {
         declareLost(copies, 0, 1, 2);
         list();
