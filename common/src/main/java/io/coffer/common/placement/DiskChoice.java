@@ -9,19 +9,22 @@ import io.coffer.common.cluster.Sites;
 import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Chooses disks for volume members. Among the allowed disks that are not overloaded, it prefers the one farthest from the other members, then
- * the least used for its size, then the one that shares the fewest volumes with them. The last criterion spreads the repair of a lost disk
+ * one that is not slow, then the least used for its size, then the one that shares the fewest volumes with them. The last criterion spreads the repair of a lost disk
  * over more disks. Usage consists of the memberships passed to {@link #count}.
  */
 public final class DiskChoice {
@@ -41,10 +44,12 @@ public final class DiskChoice {
     private final FailureDomains domains;
     private final Map<VolumeKind, Spread> spreads = new HashMap<>();
     private final List<Disk> usable;
+    private final Map<NodeId, List<Disk>> usableByNode;
+    private final ClusterMap map;
     private final Map<DiskId, Integer> weights = new HashMap<>();
     private final long allWeights;
     private final Map<DiskId, Integer> memberships = new HashMap<>();
-    private final Map<Set<DiskId>, Integer> together = new HashMap<>();
+    private final Map<DiskId, Map<DiskId, Integer>> companions = new HashMap<>();
     private long usableMemberships;
 
     private record Candidate(Disk disk, boolean overloaded, long crowding, double load) {}
@@ -64,6 +69,8 @@ public final class DiskChoice {
                 .filter(disk -> isUsable(map, disk, sites))
                 .sorted(Comparator.comparing(disk -> disk.id().value()))
                 .toList();
+        this.usableByNode = usable.stream().collect(Collectors.groupingBy(Disk::node));
+        this.map = map;
         double meanFree =
                 usable.stream().mapToDouble(Disk::freeFraction).average().orElse(0);
         ToDoubleFunction<Disk> size = disk -> forNewData && meanFree > 0
@@ -91,6 +98,28 @@ public final class DiskChoice {
     /** The disks that may receive new members. */
     public List<Disk> usable() {
         return usable;
+    }
+
+    /** The usable disks of each node that has some. */
+    Map<NodeId, List<Disk>> usableByNode() {
+        return usableByNode;
+    }
+
+    /** A usable disk of a node that is not among some members. All such disks are equally far from the members, so it speaks for them. */
+    Optional<Disk> anyFree(NodeId node, List<DiskId> members) {
+        for (Disk disk : usableByNode.getOrDefault(node, List.of())) {
+            if (!members.contains(disk.id())) {
+                return Optional.of(disk);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether a disk may get members whose moves can wait. Those to a slow disk, or to a node that is about to be stopped, would hold up their volumes. */
+    boolean takesOptionalMoves(Disk disk) {
+        return disk.hasRoom()
+                && !disk.slow()
+                && !Objects.requireNonNull(map.nodes().get(disk.node())).isInMaintenance();
     }
 
     public Spread spread(VolumeKind kind) {
@@ -122,9 +151,10 @@ public final class DiskChoice {
     public void count(DiskId disk, List<Member> members) {
         memberships.merge(disk, 1, Integer::sum);
         usableMemberships += weights.containsKey(disk) ? 1 : 0;
+        Map<DiskId, Integer> shared = companions.computeIfAbsent(disk, _ -> new HashMap<>());
         for (Member other : members) {
             if (!other.disk().equals(disk)) {
-                together.merge(Set.of(disk, other.disk()), 1, Integer::sum);
+                shared.merge(other.disk(), 1, Integer::sum);
             }
         }
     }
@@ -143,14 +173,18 @@ public final class DiskChoice {
 
     /** Returns the best allowed disk to join the chosen ones. It is always in the kind's sites; the caller must enforce the rest of the rule. */
     public Optional<Disk> best(Spread spread, Collection<DiskId> chosen, Predicate<Disk> allowed) {
-        return usable.stream()
-                .filter(disk -> spread.isInside(disk.id()) && allowed.test(disk))
-                .map(disk -> new Candidate(
+        return best(spread, chosen, usable.stream().filter(disk -> spread.isInside(disk.id()) && allowed.test(disk)));
+    }
+
+    Optional<Disk> best(Spread spread, Collection<DiskId> chosen, Stream<Disk> among) {
+        return among.map(disk -> new Candidate(
                         disk, isOverloaded(disk.id()), spread.crowding(disk.id(), chosen), load(disk.id())))
                 .min(Comparator.comparing(Candidate::overloaded)
                         .thenComparingLong(Candidate::crowding)
+                        .thenComparing(candidate -> candidate.disk().slow())
                         .thenComparingDouble(Candidate::load)
-                        .thenComparingInt(candidate -> sharedVolumes(candidate.disk(), chosen)))
+                        .thenComparingInt(candidate -> sharedVolumes(candidate.disk(), chosen))
+                        .thenComparing(candidate -> candidate.disk().id().value()))
                 .map(Candidate::disk);
     }
 
@@ -161,7 +195,11 @@ public final class DiskChoice {
 
     private int sharedVolumes(Disk disk, Collection<DiskId> chosen) {
         return chosen.stream()
-                .mapToInt(other -> disk.id().equals(other) ? 0 : together.getOrDefault(Set.of(disk.id(), other), 0))
+                .mapToInt(other -> joined(disk.id(), other) + joined(other, disk.id()))
                 .sum();
+    }
+
+    private int joined(DiskId disk, DiskId other) {
+        return companions.getOrDefault(disk, Map.of()).getOrDefault(other, 0);
     }
 }

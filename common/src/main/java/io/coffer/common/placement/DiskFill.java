@@ -10,17 +10,23 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.SequencedSet;
+import java.util.TreeSet;
 
 /**
  * The used part of each disk once the moves under way and the planned ones have ended. Other files on a disk count as used. The chunks that
  * a member has left behind count as free already, or the delay until their space returns would make too many members move.
  */
 final class DiskFill {
-    private final Map<DiskId, Long> total = new LinkedHashMap<>();
+    private final Map<DiskId, Long> total = new HashMap<>();
     private final Map<DiskId, Long> used = new HashMap<>();
+
+    /** A disk is taken out while its fill changes. */
+    private final NavigableSet<DiskId> order =
+            new TreeSet<>(Comparator.comparingDouble(this::of).thenComparing(DiskId::value));
 
     /** Knows those of the disks whose dataservers report the sizes of members. */
     DiskFill(ClusterMap map, MemberSizes sizes, List<Disk> disks) {
@@ -28,6 +34,7 @@ final class DiskFill {
             sizes.status(disk.id()).filter(status -> status.totalBytes() > 0).ifPresent(status -> {
                 total.put(disk.id(), status.totalBytes());
                 used.put(disk.id(), status.totalBytes() - status.freeBytes() - leftBehind(map, status));
+                order.add(disk.id());
             });
         }
         for (Volume volume : map.volumes().values()) {
@@ -52,10 +59,9 @@ final class DiskFill {
         return total.containsKey(disk);
     }
 
-    List<DiskId> emptiestFirst() {
-        return total.keySet().stream()
-                .sorted(Comparator.comparingDouble(this::of))
-                .toList();
+    /** A view that {@link #add} changes. */
+    SequencedSet<DiskId> emptiestFirst() {
+        return order;
     }
 
     long totalBytes(DiskId disk) {
@@ -81,6 +87,10 @@ final class DiskFill {
     }
 
     void add(DiskId disk, long bytes) {
-        used.computeIfPresent(disk, (_, before) -> before + bytes);
+        if (bytes != 0 && knows(disk)) {
+            order.remove(disk);
+            used.merge(disk, bytes, Long::sum);
+            order.add(disk);
+        }
     }
 }

@@ -5,6 +5,7 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.RepairStatus;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -46,6 +48,11 @@ public final class RebalancePlanner {
     private final List<PlannedVolume> volumes = new ArrayList<>();
     private final Map<DiskId, List<PlannedVolume>> onDisk = new HashMap<>();
     private final List<RebalancePlan.Move> moves = new ArrayList<>();
+
+    /** Whether the placement rules let any member go from a disk to a node. Without it, every move would search the same sources in vain. */
+    private final Map<Route, Boolean> openRoutes = new HashMap<>();
+
+    private record Route(DiskId source, NodeId target) {}
 
     /**
      * A member that may move.
@@ -106,34 +113,42 @@ public final class RebalancePlanner {
     }
 
     private void evenOut(boolean mayCrowd) {
-        // A disk that has found no source is asked again only after all others, because the search is costly.
+        // A search that has failed is repeated only in the next round, because it is costly.
         for (int before = -1; before < moves.size(); ) {
             before = moves.size();
+            openRoutes.clear();
             Set<DiskId> done = new HashSet<>();
             boolean moved = true;
             while (moved) {
-                moved = false;
-                List<DiskId> order = fill.emptiestFirst();
-                for (int next = 0; next < order.size() && !moved; next++) {
-                    DiskId target = order.get(next);
-                    moved = !done.contains(target)
-                            && moveTo(Objects.requireNonNull(usable.get(target)), order.reversed(), mayCrowd);
-                    if (!moved) {
-                        done.add(target);
-                    }
-                }
+                moved = moveToEmptiest(done, mayCrowd);
             }
         }
     }
 
-    private boolean moveTo(Disk target, List<DiskId> fullestFirst, boolean mayCrowd) {
-        for (DiskId source : fullestFirst) {
-            if (!target.hasRoom() || fill.of(source) - fill.of(target.id()) <= TOLERANCE) {
+    /** @param done gains the disks that find no source */
+    private boolean moveToEmptiest(Set<DiskId> done, boolean mayCrowd) {
+        for (DiskId target : fill.emptiestFirst()) {
+            if (!done.contains(target) && moveTo(Objects.requireNonNull(usable.get(target)), mayCrowd)) {
+                return true;
+            }
+            done.add(target);
+        }
+        return false;
+    }
+
+    private boolean moveTo(Disk target, boolean mayCrowd) {
+        if (!choice.takesOptionalMoves(target)) {
+            return false;
+        }
+        for (DiskId source : fill.emptiestFirst().reversed()) {
+            if (fill.of(source) - fill.of(target.id()) <= TOLERANCE) {
                 return false;
             }
+            if (!openRoutes.computeIfAbsent(new Route(source, target.node()), route -> isOpen(route, mayCrowd))) {
+                continue;
+            }
             Optional<Candidate> best = onDisk.getOrDefault(source, List.of()).stream()
-                    .flatMap(volume -> candidate(volume, source, target.id()).stream())
-                    .filter(candidate -> mayCrowd || candidate.crowding() <= 0)
+                    .flatMap(volume -> candidate(volume, source, target.id(), mayCrowd).stream())
                     .min(Candidate.BEST_FIRST);
             if (best.isPresent()) {
                 add(best.get().volume(), best.get().index(), target, RebalancePlan.Reason.BYTES);
@@ -143,29 +158,48 @@ public final class RebalancePlanner {
         return false;
     }
 
-    private Optional<Candidate> candidate(PlannedVolume volume, DiskId source, DiskId target) {
+    private boolean isOpen(Route route, boolean mayCrowd) {
+        return onDisk.getOrDefault(route.source(), List.of()).stream().anyMatch(volume -> {
+            int index = volume.disks.indexOf(route.source());
+            return index >= 0
+                    && choice.anyFree(route.target(), volume.disks)
+                            .filter(disk -> addedCrowding(volume, index, disk.id(), mayCrowd)
+                                    .isPresent())
+                            .isPresent();
+        });
+    }
+
+    /** The change of a volume's crowding if a member moves; empty if the move is not allowed. */
+    private static OptionalLong addedCrowding(PlannedVolume volume, int index, DiskId target, boolean mayCrowd) {
+        List<DiskId> others = new ArrayList<>(volume.disks);
+        DiskId source = others.remove(index);
+        long added = volume.spread.crowding(target, others) - volume.spread.crowding(source, others);
+        return (mayCrowd || added <= 0) && volume.spread.at(index).admits(target, others)
+                ? OptionalLong.of(added)
+                : OptionalLong.empty();
+    }
+
+    private Optional<Candidate> candidate(PlannedVolume volume, DiskId source, DiskId target, boolean mayCrowd) {
         int index = volume.disks.indexOf(source);
         long bytes = volume.bytes;
         double gap = fill.of(source) - fill.of(target);
         if (index < 0
                 || !volume.mayMove(index)
-                || volume.volume.disks().contains(target)
                 || bytes <= Math.min(fill.totalBytes(source), fill.totalBytes(target)) / SMALLEST_MOVE_FRACTION
                 || fill.after(target, bytes) > MAX_FILL
-                || fill.after(target, bytes) - fill.after(source, -bytes) > gap - MARGIN) {
+                || fill.after(target, bytes) - fill.after(source, -bytes) > gap - MARGIN
+                || volume.volume.disks().contains(target)) {
             return Optional.empty();
         }
-        List<DiskId> others = new ArrayList<>(volume.disks);
-        others.remove(index);
-        if (!volume.spread.at(index).admits(target, others)) {
+        OptionalLong crowding = addedCrowding(volume, index, target, mayCrowd);
+        if (crowding.isEmpty()) {
             return Optional.empty();
         }
         double needed = gap / (1.0 / fill.totalBytes(source) + 1.0 / fill.totalBytes(target));
         if (fill.of(source) > meanFill) {
             needed = Math.min(needed, (fill.of(source) - meanFill + TOLERANCE / 2) * fill.totalBytes(source));
         }
-        long crowding = volume.spread.crowding(target, others) - volume.spread.crowding(source, others);
-        return Optional.of(new Candidate(volume, index, crowding, Math.max(0, bytes - (long) needed)));
+        return Optional.of(new Candidate(volume, index, crowding.getAsLong(), Math.max(0, bytes - (long) needed)));
     }
 
     private void add(PlannedVolume volume, int index, Disk target, RebalancePlan.Reason reason) {

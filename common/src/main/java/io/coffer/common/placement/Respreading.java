@@ -4,7 +4,6 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
-import io.coffer.common.id.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Finds a better disk for one member of a volume that was created when the cluster was smaller, or whose nodes were relocated. A move either
@@ -63,19 +63,22 @@ final class Respreading {
         boolean breaksRule = !spread.admits(leaving, others);
         long crowding = spread.crowding(leaving, others);
         long bytes = volume.bytes;
-        // All disks of a node that are not members are equally far from the members.
-        Map<NodeId, Boolean> isBetter = new HashMap<>();
-        return choice.best(
-                spread,
-                others,
-                disk -> disk.hasRoom()
+        Stream<Disk> allowed = choice.usableByNode().entrySet().stream()
+                .filter(node -> choice.anyFree(node.getKey(), disks)
+                        .filter(disk -> (breaksRule || spread.crowding(disk.id(), others) < crowding)
+                                && spread.admits(disk.id(), others))
+                        .isPresent())
+                .flatMap(node -> node.getValue().stream())
+                .filter(disk -> (breaksRule ? disk.hasRoom() : isWorthwhile(leaving, disk, bytes))
                         && !disks.contains(disk.id())
-                        && room.isAmple(disk, bytes)
-                        && (breaksRule || !choice.isOverloaded(disk.id()) && keepsBalance(leaving, disk.id(), bytes))
-                        && isBetter.computeIfAbsent(
-                                disk.node(),
-                                _ -> spread.admits(disk.id(), others)
-                                        && (breaksRule || spread.crowding(disk.id(), others) < crowding)));
+                        && room.isAmple(disk, bytes));
+        return choice.best(spread, others, allowed);
+    }
+
+    private boolean isWorthwhile(DiskId source, Disk target, long bytes) {
+        return keepsBalance(source, target.id(), bytes)
+                && !choice.isOverloaded(target.id())
+                && choice.takesOptionalMoves(target);
     }
 
     private boolean keepsBalance(DiskId source, DiskId target, long bytes) {

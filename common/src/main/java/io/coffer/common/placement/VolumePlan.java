@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  * share grows with a disk's size and free space. A new disk gets new volumes, which it shares with the least used of the other disks.
  *
  * <p>One full member prevents writes to its volume. New volumes therefore use only disks with room, and a disk with room gets another volume
- * when each of its volumes has a nearly full member.
+ * when each of its volumes has a nearly full or a draining member.
  */
 public final class VolumePlan {
     /** Enough volumes that writers do not queue behind one another when there are few disks. */
@@ -43,7 +43,7 @@ public final class VolumePlan {
     private final DiskChoice choice;
     private final DiskRoom room;
 
-    /** The disks that are in a volume without a nearly full member. */
+    /** The disks that are in a volume without a nearly full or a draining member. */
     private final Set<DiskId> reachable = new HashSet<>();
 
     private final Map<DiskId, Integer> firsts = new HashMap<>();
@@ -67,7 +67,7 @@ public final class VolumePlan {
         volumes++;
         firsts.merge(members.getFirst().disk(), 1, Integer::sum);
         choice.count(members);
-        if (members.stream().noneMatch(member -> map.isNearlyFull(member.disk()))) {
+        if (members.stream().noneMatch(member -> map.isNearlyFull(member.disk()) || map.isDraining(member.disk()))) {
             members.forEach(member -> reachable.add(member.disk()));
         }
     }
@@ -122,12 +122,13 @@ public final class VolumePlan {
         return missing;
     }
 
-    /** Prefers a spare volume that serves a disk in need, unless its fullest disk has less than half the room of the new volume's. */
+    /** Prefers a spare volume that serves a disk in need, unless it has another slow disk, or less than half the room of the new volume on its fullest disk. */
     private Volume substitute(Volume fresh, List<Volume> spare, Predicate<Disk> needsOne) {
         double least = map.leastFreeFraction(fresh) / 2;
         Map<DiskId, Disk> withRoom = new HashMap<>();
         choice.usable().stream()
                 .filter(disk -> disk.hasRoom() && disk.freeFraction() >= least)
+                .filter(disk -> !disk.slow() || fresh.disks().contains(disk.id()))
                 .forEach(disk -> withRoom.put(disk.id(), disk));
         return spare.stream()
                 .filter(volume -> withRoom.keySet().containsAll(volume.disks()))

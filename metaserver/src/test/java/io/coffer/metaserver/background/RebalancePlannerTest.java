@@ -217,6 +217,20 @@ final class RebalancePlannerTest {
     }
 
     @Test
+    void nothingMovesToASlowDiskOrToANodeInMaintenance() {
+        fill(4, 3, "ec-4+2", 0.1);
+        addDisk(5, 0, 4 * TIB);
+        topology.disks.computeIfPresent(50, (_, disk) -> disk.withSlow(true));
+        assertThat(plan().moves()).noneMatch(move -> move.to().id().equals(Topology.disk(50)));
+
+        topology.disks.computeIfPresent(50, (_, disk) -> disk.withSlow(false));
+        assertThat(plan().moves()).anyMatch(move -> move.to().id().equals(Topology.disk(50)));
+
+        topology.nodes.computeIfPresent(5, (_, node) -> node.withMaintenanceUntil(1));
+        assertThat(plan().moves()).noneMatch(move -> move.to().id().equals(Topology.disk(50)));
+    }
+
+    @Test
     void repairComesFirstUnlessItLacksRoom() {
         fill(1, 8, "ec-4+2", 0.1);
         addDisk(1, 8, 4 * TIB);

@@ -138,6 +138,36 @@ final class VolumePlanTest {
     }
 
     @Test
+    void writersGetAnotherVolumeWhenEachHasADrainingMember() {
+        Topology topology = Topology.racks(4, 4, 1);
+        for (int i = 0; i < 10; i++) {
+            topology.volume(10, 20, 30);
+            topology.volume(10, 30, 40);
+        }
+        topology.drain(1);
+        assertThat(topology.missing(3, 100))
+                .singleElement()
+                .satisfies(volume -> assertThat(Topology.disks(volume)).containsExactlyInAnyOrder(20, 30, 40));
+    }
+
+    @Test
+    void volumesWithoutASlowDiskRemainAsTheyFillAndClose() {
+        Topology topology = Topology.racks(7, 7, 1);
+        topology.fill("ec-4+2", 100);
+        topology.disks.computeIfPresent(10, (_, disk) -> disk.withSlow(true));
+        for (int round = 0; round < 10; round++) {
+            topology.volumes.replaceAll(
+                    (_, volume) -> Topology.disks(volume).contains(10) ? volume : volume.with(Volume.State.CLOSED));
+            topology.disks.replaceAll(
+                    (number, disk) -> number == 10 ? disk : disk.withReport(disk.state(), 1000, disk.freeBytes() - 60));
+            topology.fill("ec-4+2", 100);
+            assertThat(topology.volumes.values())
+                    .anyMatch(volume -> volume.state() == Volume.State.OPEN
+                            && !Topology.disks(volume).contains(10));
+        }
+    }
+
+    @Test
     void aKindGetsOneVolumeEvenIfAllDisksAreFull() {
         Topology topology = Topology.racks(3, 3, 1);
         List.of(10, 20, 30).forEach(disk -> topology.free(disk, 0));

@@ -34,6 +34,9 @@ final class RebalanceOperations {
 
     private final AdminParts parts;
     private final MetadataService metadata;
+    private final CostlyResults<RebalancePreference, Advised> plans;
+
+    private record Advised(ClusterMap map, RebalancePlan plan, String advice) {}
 
     record RebalanceStatus(
             @Meaning(
@@ -88,6 +91,7 @@ final class RebalanceOperations {
     private RebalanceOperations(AdminParts parts) {
         this.parts = parts;
         this.metadata = parts.metadata();
+        this.plans = new CostlyResults<>(parts.clock());
     }
 
     static List<Route> routes(AdminParts parts) {
@@ -139,17 +143,21 @@ final class RebalanceOperations {
     /** @param label of a preference; empty for the stored one */
     private RebalancePreview preview(String label) throws RefusedException, RequestException {
         RebalancePreference preference = label.isEmpty() ? RebalancePreference.read(metadata) : parse(label);
-        ClusterMap map = metadata.query(new ClusterQuery.GetClusterMap()).map();
+        ClusterMap newest = metadata.query(new ClusterQuery.GetClusterMap()).map();
         boolean byBytes = metadata.hasReached(KnownVersions.DISK_FAULTS);
         MemberSizes sizes = byBytes
-                ? new MemberSizes(RepairSurvey.ask(map, parts.disks()).answers().values().stream()
+                ? new MemberSizes(RepairSurvey.ask(newest, parts.disks()).answers().values().stream()
                         .flatMap(List::stream)
                         .toList())
                 : MemberSizes.UNKNOWN;
-        RebalancePlan plan = RebalancePlanner.plan(map, sizes, preference);
+        Advised advised = plans.get(preference, () -> {
+            RebalancePlan fresh = RebalancePlanner.plan(newest, sizes, preference);
+            return new Advised(newest, fresh, advice(newest, sizes, fresh));
+        });
+        ClusterMap map = advised.map();
+        RebalancePlan plan = advised.plan();
         boolean paused = new JobStore<>(metadata).paused().contains(JobKind.REBALANCE.label());
-        String advice =
-                paused ? "No further move begins until 'coffer admin job resume rebalance'." : advice(map, sizes, plan);
+        String advice = paused ? "No further move begins until 'coffer admin job resume rebalance'." : advised.advice();
         RebalanceStatus status = new RebalanceStatus(
                 paused
                         ? "PAUSED"
@@ -184,7 +192,7 @@ final class RebalanceOperations {
                 RebalancePlanner.plan(map, sizes, RebalancePreference.SPACE)
                                 .moves()
                                 .isEmpty()
-                        ? "No member can move without breaking the placement rule or leaving its disks more uneven."
+                        ? "No member can move without breaking the placement rule, filling a slow disk or a node in maintenance, or leaving its disks more uneven."
                         : "Further moves would put more members of a volume into one failure domain. Add disks to the fuller domains,"
                                 + " or allow that with 'coffer admin rebalance prefer space'.";
         };
