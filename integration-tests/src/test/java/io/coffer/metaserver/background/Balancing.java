@@ -4,6 +4,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.UnsettledMember;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import java.util.Collections;
@@ -18,12 +19,23 @@ final class Balancing {
     private static final int MAX_ROUNDS = 60;
 
     private final SimulatedCluster cluster;
-    private final Set<Move> seen = new HashSet<>();
+    private final Set<Move> underWay = new HashSet<>();
+    private final Set<Move> forBytes = new HashSet<>();
 
-    private record Move(VolumeId volume, Member member) {}
+    private record Move(VolumeId volume, long epoch, DiskId target) {}
 
     Balancing(SimulatedCluster cluster) {
         this.cluster = cluster;
+    }
+
+    /** Begins the moves that a shortage calls for, in two phases of three. Rebalancing waits for repair, so few would begin amid the faults. */
+    void begin() {
+        for (int steps = cluster.random.nextInt(3) == 0 ? 0 : 3; steps > 0; steps--) {
+            cluster.network.time.advance(Limits.QUIET_BEFORE_MOVE);
+            cluster.reportDisks();
+            cluster.rebalance();
+            check();
+        }
     }
 
     /** No move brings more members together in racks, or on hosts, unless it separates some at the other level. */
@@ -33,7 +45,11 @@ final class Balancing {
                     .filter(member -> member.previous() != null)
                     .toList();
             for (Member member : moving) {
-                if (member.rebalancing() && seen.add(new Move(volume.id(), member)) && moving.size() == 1) {
+                Move move = new Move(volume.id(), volume.epoch(), member.disk());
+                if (!member.rebalancing() && underWay.remove(move)) {
+                    cluster.network.tally.saw(Tally.Seen.MOVE_BECAME_REPAIR);
+                }
+                if (member.rebalancing() && underWay.add(move) && moving.size() == 1) {
                     cluster.network.tally.saw(Tally.Seen.REBALANCED);
                     long racks = addedNeighbours(
                             volume, member, node -> cluster.node(node).rack());
@@ -41,6 +57,12 @@ final class Balancing {
                     if (racks > 0 && hosts >= 0 || hosts > 0 && racks >= 0) {
                         throw new AssertionError("rebalancing has narrowed the spread of " + volume);
                     }
+                    if (racks == 0 && hosts == 0) {
+                        forBytes.add(move);
+                    }
+                }
+                if (cluster.network.chaos && forBytes.remove(move)) {
+                    cluster.network.tally.saw(Tally.Seen.MOVED_FOR_BYTES_AMID_FAULTS);
                 }
             }
         }
@@ -73,7 +95,7 @@ final class Balancing {
             }
             Map<VolumeId, Volume> before = cluster.metadata.map().volumes();
             boolean wasHealthy = cluster.isHealthy();
-            cluster.network.time.advance(Limits.CLOSED_BEFORE_MOVE);
+            cluster.network.time.advance(Limits.QUIET_BEFORE_MOVE);
             cluster.rebalance();
             if (wasHealthy && cluster.version >= KnownVersions.DISK_FAULTS && !cluster.isHealthy()) {
                 throw new AssertionError("rebalancing has made a healthy cluster degraded: "

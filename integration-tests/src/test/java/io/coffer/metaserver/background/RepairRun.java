@@ -71,9 +71,13 @@ final class RepairRun implements AutoCloseable {
     void live() {
         for (int phase = 0; phase < PHASES; phase++) {
             troubles = 30 << random.nextInt(4);
+            Runnable job = rewriting.prepare(gateways.getLast());
             cluster.slowSpells.begin();
             shortages.begin();
+            balancing.begin();
             network.chaos = true;
+            pauses = 0;
+            job.run();
             for (int event = 0; event < EVENTS; event++) {
                 pauses = 0;
                 cluster.metadata.forgetCalls();

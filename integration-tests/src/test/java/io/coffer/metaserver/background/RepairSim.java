@@ -154,6 +154,8 @@ final class RepairSim {
 
     private static void empty(RepairRun run, SimulatedNode leaving) {
         run.cluster.drain(leaving, true);
+        run.cluster.replaceMembers();
+        run.network.time.advance(Limits.QUIET_BEFORE_MOVE);
         for (int round = 0; round < 4; round++) {
             run.network.time.advance(Duration.ofSeconds(6));
             run.repairRound();

@@ -28,7 +28,8 @@ final class Rewriting {
         this.cluster = cluster;
         this.gateways = gateways;
         this.current = cluster.policy;
-        this.copies = new ProtectionPolicy("copies", current.small(), current.small(), 0, current.across());
+        this.copies =
+                new ProtectionPolicy("copies", current.small(), current.small(), 0, current.across(), current.sites());
     }
 
     void step(SimulatedGateway gateway) {
@@ -36,10 +37,9 @@ final class Rewriting {
             return;
         }
         switch (cluster.random.nextInt(12)) {
-            case 0 -> convert(current.equals(copies) ? cluster.policy : copies);
+            case 0 -> changePolicy();
             case 1, 2 -> {
-                // A pack of fewer objects saves no space.
-                IntStream.range(0, 6).forEach(any -> gateway.write(280 + cluster.random.nextInt(20)));
+                writeSmallObjects(gateway);
                 gateway.pack();
             }
             case 3, 4 -> gateway.pack();
@@ -47,7 +47,26 @@ final class Rewriting {
         }
     }
 
-    private void convert(ProtectionPolicy policy) {
+    /** Returns a job that has work to do. Both jobs wait for healthy volumes, so they must begin before the faults to meet many of them. */
+    Runnable prepare(SimulatedGateway gateway) {
+        if (cluster.version < KnownVersions.DISK_FAULTS) {
+            return () -> {};
+        }
+        if (current.equals(copies) || cluster.random.nextBoolean()) {
+            changePolicy();
+            return gateway::convert;
+        }
+        writeSmallObjects(gateway);
+        return gateway::pack;
+    }
+
+    /** A pack of fewer objects saves no space. */
+    private void writeSmallObjects(SimulatedGateway gateway) {
+        IntStream.range(0, 6).forEach(any -> gateway.write(280 + cluster.random.nextInt(20)));
+    }
+
+    private void changePolicy() {
+        ProtectionPolicy policy = current.equals(copies) ? cluster.policy : copies;
         cluster.metadata.tell(new ProtectionCommand.CreatePolicy(policy));
         cluster.metadata.tell(new ConversionCommand.ConvertBucket(cluster.bucket.id(), policy.name()));
         current = policy;

@@ -19,6 +19,7 @@ import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.AccountCommand;
@@ -48,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -80,6 +82,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
     private final MaintenanceWatch maintenance;
     private final DiskReporter reporter;
     private final VolumeKeeper keeper;
+    private final Sightings<VolumeId> closed;
     private final MemberReplacer replacer;
     private final Rebalancer rebalancer;
     private final Reclaimer reclaimer;
@@ -122,6 +125,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
         orphanNotes = new OrphanNotes(calls);
         reporter = new DiskReporter(calls, this::statuses, groups, orphanNotes, time);
         keeper = new VolumeKeeper(calls, groups, this::statuses, time, () -> List.of(policy.name()), false);
+        closed = Sightings.ofClosedVolumes(time);
         replacer = new MemberReplacer(calls, groups, this::statuses, time);
         rebalancer = new Rebalancer(calls, groups, this::statuses, time, () -> List.of(policy.name()));
         reclaimer = new Reclaimer(
@@ -214,14 +218,30 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
         if (!fewVolumes) {
             lead(keeper, keeper::run);
         } else {
-            for (VolumeKind kind : policy.kinds()) {
-                int open = (int) metadata.map().volumes().values().stream()
-                        .filter(volume -> volume.state() == Volume.State.OPEN
-                                && VolumeKind.of(volume).equals(kind))
-                        .count();
-                for (Volume volume : open < FEW_VOLUMES
-                        ? VolumePlan.missing(metadata.map(), kind, FEW_VOLUMES - open)
-                        : List.<Volume>of()) {
+            keepFewVolumes();
+        }
+    }
+
+    private void keepFewVolumes() {
+        closed.follow(metadata.map());
+        for (VolumeKind kind : policy.kinds()) {
+            ClusterMap map = metadata.map();
+            List<Volume> all = map.volumes().values().stream()
+                    .filter(volume -> VolumeKind.of(volume).equals(kind))
+                    .toList();
+            int open = (int) all.stream()
+                    .filter(volume -> volume.state() == Volume.State.OPEN)
+                    .count();
+            List<Volume> spare = all.stream()
+                    .filter(volume -> closed.hasLasted(volume.id(), Limits.REOPENED_AFTER))
+                    .toList();
+            for (Volume volume : open < FEW_VOLUMES
+                    ? VolumePlan.missing(map, kind, Set.of(), spare, FEW_VOLUMES - open)
+                    : List.<Volume>of()) {
+                if (volume.state() == Volume.State.CLOSED) {
+                    metadata.tell(new VolumeCommand.UpdateVolume(volume.with(Volume.State.OPEN), volume.epoch()));
+                    network.tally.saw(Tally.Seen.VOLUME_REOPENED);
+                } else {
                     metadata.tell(new VolumeCommand.CreateVolume(volume));
                 }
             }

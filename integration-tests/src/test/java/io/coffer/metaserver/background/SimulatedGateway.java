@@ -194,7 +194,7 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
 
     /** Takes some steps of the conversion. */
     void convert() {
-        serve(() -> rewrite(converter, "coffer.conversion.rewritten.bytes", Tally.Seen.CONVERTED));
+        serve(() -> rewrite(converter, "coffer.conversion.rewritten.bytes", Tally.Seen.CONVERTED_AMID_FAULTS));
     }
 
     /** Takes some steps of a new sweep, for which objects are cold at once. */
@@ -202,7 +202,7 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
         serve(() -> rewrite(
                 rewrites.packing(() -> hash -> true, Duration.ZERO),
                 "coffer.packing.rewritten.bytes",
-                Tally.Seen.PACKED));
+                Tally.Seen.PACKED_AMID_FAULTS));
     }
 
     private void rewrite(Step job, String metric, Tally.Seen seen) throws RequestException {
@@ -219,7 +219,7 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
         } catch (Exception e) {
             throw new AssertionError(e);
         }
-        if (rewrites.metrics().value(metric) > before) {
+        if (network.chaos && rewrites.metrics().value(metric) > before) {
             network.tally.saw(seen);
         }
     }

@@ -80,7 +80,13 @@ final class SitesSim {
         });
         System.out.println("SitesSim: " + all);
         if (!Seeds.isReplay()) {
-            assertThat(all.seen()).contains(Tally.Seen.SITE_CUT_OFF, Tally.Seen.SITE_LOST, Tally.Seen.STAND_IN_CODED);
+            assertThat(all.seen())
+                    .contains(
+                            Tally.Seen.SITE_CUT_OFF,
+                            Tally.Seen.SITE_LOST,
+                            Tally.Seen.STAND_IN_CODED,
+                            Tally.Seen.CONVERTED_AMID_FAULTS,
+                            Tally.Seen.REBALANCED);
         }
     }
 

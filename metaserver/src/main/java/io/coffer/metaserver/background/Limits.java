@@ -88,8 +88,8 @@ final class Limits {
     /** A volume stays closed for at least this long, so that a move for which it was closed can begin. */
     static final Duration REOPENED_AFTER = Duration.ofMinutes(1);
 
-    /** The time that the writes under way get between the closing of a volume and the move of a member. */
-    static final Duration CLOSED_BEFORE_MOVE = Duration.ofSeconds(10);
+    /** The time that the writes under way get between the closing of a volume, or the beginning of a drain, and the move of a member. */
+    static final Duration QUIET_BEFORE_MOVE = Duration.ofSeconds(10);
 
     /** A disk takes part in one move of rebalancing at a time, or in up to this many small ones, whose time would otherwise go to polling. */
     static final int SMALL_MOVES_PER_DISK = 16;

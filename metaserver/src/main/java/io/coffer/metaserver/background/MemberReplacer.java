@@ -1,16 +1,22 @@
 package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.time.Ticker;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Commits the moves that {@link Replacements} plans. The dataservers of the new members then fill them. */
+/**
+ * Commits the moves that {@link Replacements} plans. The dataservers of the new members then fill them.
+ *
+ * <p>A move fails the writes under way in its volume. Writers avoid the volumes of a draining disk, so a drain first gives their writes time to end.
+ */
 final class MemberReplacer implements Step {
     private static final Logger LOG = LoggerFactory.getLogger(MemberReplacer.class);
 
@@ -18,10 +24,12 @@ final class MemberReplacer implements Step {
     private final Groups groups;
     private final DiskReporter.Statuses statuses;
     private final StalledMembers stalled;
+    private final Sightings<DiskId> draining;
 
     MemberReplacer(Calls calls, Groups groups, DiskReporter.Statuses statuses, Ticker ticker) {
         this.statuses = statuses;
         this.stalled = new StalledMembers(ticker);
+        this.draining = Sightings.ofDrainingDisks(ticker);
         this.calls = calls;
         this.groups = groups;
     }
@@ -35,7 +43,10 @@ final class MemberReplacer implements Step {
         ClusterMap map = calls.map();
         Replacements.Plan plan =
                 Replacements.of(map, new MemberSizes(statuses.all(map)), stalled.of(map), Limits.MOVES_PER_STEP);
-        for (Replacements.Move move : plan.moves()) {
+        draining.follow(map);
+        List<Replacements.Move> due =
+                plan.moves().stream().filter(move -> !isEarly(map, move)).toList();
+        for (Replacements.Move move : due) {
             if (WantedVolumes.update(calls, move.after())) {
                 for (int index : move.indexes()) {
                     LOG.info(
@@ -47,6 +58,14 @@ final class MemberReplacer implements Step {
                 }
             }
         }
-        return plan.moves().isEmpty() ? Progress.DONE : Progress.MORE;
+        return due.isEmpty() ? Progress.DONE : Progress.MORE;
+    }
+
+    private boolean isEarly(ClusterMap map, Replacements.Move move) {
+        return move.indexes().stream()
+                .map(move.before().members()::get)
+                .allMatch(member -> member.isCurrent()
+                        && !map.isGone(member.location())
+                        && !draining.hasLasted(member.disk(), Limits.QUIET_BEFORE_MOVE));
     }
 }

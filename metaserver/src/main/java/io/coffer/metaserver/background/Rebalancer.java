@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * Begins the next moves of the {@link RebalancePlanner}'s plan. It plans again at every step and keeps no list of moves, so a pause or another
  * leader leaves nothing half done. The dataservers of the new members fill them. One thread runs the steps.
  *
- * <p>A move gives its volume a new epoch, which fails the writes under way. A volume that moves for its bytes is therefore closed some time before.
+ * <p>A move gives its volume a new epoch, which fails the writes under way. A volume that holds data is therefore closed some time before.
  */
 final class Rebalancer implements Step, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(Rebalancer.class);
@@ -54,7 +54,7 @@ final class Rebalancer implements Step, Measured {
     private final Groups groups;
     private final DiskReporter.Statuses statuses;
     private final Supplier<List<String>> policies;
-    private final ClosedVolumes closed;
+    private final Sightings<VolumeId> closed;
     private volatile @Nullable RebalancePlan last;
 
     /** The bytes of the moves that were begun since the disks were last in balance. */
@@ -71,7 +71,7 @@ final class Rebalancer implements Step, Measured {
         this.groups = groups;
         this.statuses = statuses;
         this.policies = policies;
-        this.closed = new ClosedVolumes(ticker);
+        this.closed = Sightings.ofClosedVolumes(ticker);
         gauge("coffer.rebalance.left.bytes", "Bytes that rebalancing has yet to move", RebalancePlan::leftBytes);
         gauge(
                 "coffer.rebalance.moving.members",
@@ -125,9 +125,10 @@ final class Rebalancer implements Step, Measured {
         for (RebalancePlan.Move move : next(plan, new DiskRoom(map, sizes))) {
             Volume volume = move.volume();
             VolumeKind kind = VolumeKind.of(volume);
-            if (move.reason() == RebalancePlan.Reason.SPREAD
+            if (!byBytes
+                    || move.bytes() == 0
                     || isUnneeded.test(volume)
-                    || closed.isClosedFor(volume, Limits.CLOSED_BEFORE_MOVE)) {
+                    || closed.hasLasted(volume.id(), Limits.QUIET_BEFORE_MOVE)) {
                 begin(move, byBytes);
             } else if (volume.state() == Volume.State.OPEN) {
                 if (canClose.computeIfAbsent(kind, _ -> VolumePlan.hasRoomForOne(map, kind))) {

@@ -7,6 +7,7 @@ import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
@@ -35,7 +36,7 @@ final class VolumeKeeper implements Step {
     private final Supplier<List<String>> policies;
     private final boolean isOneProcess;
     private final DiskReporter.Statuses statuses;
-    private final ClosedVolumes closed;
+    private final Sightings<VolumeId> closed;
 
     VolumeKeeper(
             Calls calls,
@@ -45,7 +46,7 @@ final class VolumeKeeper implements Step {
             Supplier<List<String>> policies,
             boolean isOneProcess) {
         this.statuses = statuses;
-        this.closed = new ClosedVolumes(ticker);
+        this.closed = Sightings.ofClosedVolumes(ticker);
         this.isOneProcess = isOneProcess;
         this.calls = calls;
         this.groups = groups;
@@ -96,7 +97,7 @@ final class VolumeKeeper implements Step {
                         && full.size() < Limits.VOLUMES_PER_STEP) {
                     full.add(volume);
                 } else if (bytes.getAsLong() < limit / 2
-                        && closed.isClosedFor(volume, Limits.REOPENED_AFTER)
+                        && closed.hasLasted(volume.id(), Limits.REOPENED_AFTER)
                         && volume.members().stream().allMatch(Member::isCurrent)) {
                     spare.add(volume);
                 }

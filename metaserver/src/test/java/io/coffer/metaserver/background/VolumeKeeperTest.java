@@ -10,6 +10,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Step;
+import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.time.ManualTime;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Closing volumes at their size, and opening them again. */
+/** Closing volumes at their size, opening them again, and keeping writes away from them before a move. */
 final class VolumeKeeperTest {
     private static final long DISK_BYTES = 128L << 30;
     private static final long CLOSING_BYTES = 1L << 30;
@@ -81,6 +82,48 @@ final class VolumeKeeperTest {
         settle();
         assertThat(volumes(Volume.State.CLOSED)).containsExactly(open.get(0).with(Volume.State.CLOSED));
         assertThat(volumes(Volume.State.OPEN)).hasSameSizeAs(open);
+    }
+
+    @Test
+    void aVolumeThatTwoJobsCloseKeepsItsEpoch() throws Exception {
+        cluster.upgrade();
+        Volume closed = volumes(Volume.State.OPEN).getFirst().with(Volume.State.CLOSED);
+        WantedVolumes.update(cluster.calls(), closed);
+        WantedVolumes.update(cluster.calls(), closed);
+        assertThat(volumes(Volume.State.CLOSED)).containsExactly(closed);
+    }
+
+    @Test
+    void aDrainLetsWritersTurnToOtherVolumesBeforeMembersMove() throws Exception {
+        cluster.upgrade();
+        cluster.addDisk(NODE, Topology.disk(4));
+        cluster.metadata.tell(new NodeCommand.SetDiskDraining(Topology.disk(1), true));
+        MemberReplacer replacer = new MemberReplacer(cluster.calls(), cluster.groups, this::statuses, time);
+        replacer.run();
+        assertThat(volumes(Volume.State.OPEN)).allMatch(Volume::isOnTrack);
+
+        time.advance(Limits.QUIET_BEFORE_MOVE);
+        replacer.run();
+        assertThat(volumes(Volume.State.OPEN)).anyMatch(volume -> !volume.isOnTrack());
+    }
+
+    @Test
+    void aVolumeWithDataIsClosedForAWhileBeforeItIsSpreadFurther() throws Exception {
+        cluster.upgrade();
+        List<Volume> before = volumes(Volume.State.OPEN);
+        before.forEach(volume -> sizes.put(volume.id(), new MemberBytes(1000, 1000)));
+        cluster.addDisk(new NodeId(new UUID(1, 2)), Topology.disk(4));
+        report(4, Disk.State.HEALTHY);
+        Rebalancer rebalancer =
+                new Rebalancer(cluster.calls(), cluster.groups, this::statuses, time, () -> List.of("replica-3"));
+        rebalancer.run();
+        rebalancer.run();
+        assertThat(cluster.metadata.map().volumes().values()).allMatch(volume -> volume.epoch() == 1);
+
+        time.advance(Limits.QUIET_BEFORE_MOVE);
+        rebalancer.run();
+        assertThat(volumes(Volume.State.CLOSED))
+                .anyMatch(volume -> volume.disks().contains(Topology.disk(4)));
     }
 
     @Test

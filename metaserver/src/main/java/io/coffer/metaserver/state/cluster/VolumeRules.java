@@ -107,8 +107,9 @@ public final class VolumeRules {
         return put(tx, with(wanted, wanted.id(), existing.epoch() + 1, members));
     }
 
+    /** Two jobs may close a volume at the same time. */
     private static boolean onlyOpensOrCloses(Volume existing, Volume wanted) {
-        return existing.state() != wanted.state()
+        return (existing.state() == Volume.State.CLOSED || wanted.state() == Volume.State.CLOSED)
                 && existing.state() != Volume.State.READ_ONLY
                 && wanted.state() != Volume.State.READ_ONLY
                 && IntStream.range(0, existing.members().size())
