@@ -233,7 +233,17 @@ public final class LocalChunkStore implements OwnChunks {
     public List<ChunkDescriptor> list(DiskId disk, @Nullable ExtentId after, long bornBeforeMillis, int limit)
             throws ChunkException {
         requirePage(limit);
-        return disk(disk).listing().page(after, bornBeforeMillis, limit);
+        return disk(disk).listing().page(after, bornBeforeMillis, limit).stream()
+                .map(this::atKnownEpoch)
+                .toList();
+    }
+
+    /** Another disk may have learned a newer epoch than the chunk's disk, and calls with the older one are refused. */
+    private ChunkDescriptor atKnownEpoch(ChunkDescriptor chunk) {
+        ChunkAddress address = chunk.address();
+        long epoch = Math.max(address.volumeEpoch(), epochs.getOrDefault(address.volume(), 0L));
+        return new ChunkDescriptor(
+                ChunkKey.of(address).on(address.disk(), epoch), chunk.scheme(), chunk.length(), chunk.extentLength());
     }
 
     private static void requirePage(int limit) {
