@@ -29,7 +29,6 @@ import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.object.BucketService;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Changes the protection policies of buckets, and shows the progress of their conversions. Thread-safe. */
 final class ConversionRoutes {
@@ -94,10 +93,6 @@ final class ConversionRoutes {
         ClusterMap map = protections.currentMap();
         ProtectionPolicy policy = ProtectionOperations.find(map, typed);
         policies.requirePossible(map, policy);
-        Optional<String> reserved = protections.reservedForRoot(policy.name());
-        if (reserved.isPresent() && !request.caller().account().root()) {
-            throw AdminException.denied(reserved.get());
-        }
         requireWithinRegion(bucket, policy, map);
         if (policy.isBuiltIn()) {
             // The first write under the policy must find a volume.
