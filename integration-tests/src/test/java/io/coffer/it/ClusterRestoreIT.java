@@ -120,6 +120,53 @@ class ClusterRestoreIT {
         }
     }
 
+    @Test
+    void objectsThatWereConvertedAndPackedAfterTheBackupAreFound() throws Exception {
+        Path directory = temp.resolve("cluster");
+        Files.writeString(temp.resolve("passphrase"), "four words and more\n");
+        try (ClusterProcesses cluster =
+                        ClusterProcesses.start(directory, keepingNothing(Duration.ofMinutes(-14)), 1, 3, 1);
+                S3Client s3 = client(cluster.gateways().getFirst())) {
+            s3.createBucket(request -> request.bucket(BUCKET));
+            IntStream.range(0, 60).forEach(i -> put(s3, "object-" + i));
+            run(cluster, "backup.md", " create ");
+            cluster.admin(0, "protection", "convert", BUCKET, "ec-2+1");
+            Awaitility.await()
+                    .atMost(PATIENCE)
+                    .pollInterval(Duration.ofSeconds(2))
+                    .until(() -> cluster.admin(0, "protection", "conversions")
+                            .toString()
+                            .contains("DONE"));
+            cluster.stop();
+
+            // The grace of the copies ends.
+            CofferCommand.run(
+                    keepingNothing(Duration.ofMinutes(12)), "cluster", "start", "--dir", directory.toString());
+            double bytes =
+                    acknowledged.stream().mapToInt(key -> content(key).length).sum();
+            for (String dataserver : cluster.names("dataserver")) {
+                Awaitility.await()
+                        .atMost(PATIENCE)
+                        .pollInterval(Duration.ofSeconds(1))
+                        .until(() -> cluster.sum(dataserver, "coffer_disk_live_bytes") < 0.7 * bytes);
+            }
+            cluster.stop();
+            loseMetaservers(cluster);
+
+            assertThat(run(cluster, "restore.md", " cluster restore ")).contains("Nothing of the backup is lost");
+            assertThat(readAll(s3)).containsExactlyInAnyOrderElementsOf(acknowledged);
+        }
+    }
+
+    /** Sets the clocks of a cluster, within the tolerance of signatures, and has it keep no deleted data for its backups. */
+    private static Map<String, String> keepingNothing(Duration ahead) {
+        return Map.of(
+                "JAVA_TOOL_OPTIONS",
+                "-Dcoffer.clock-error-millis=" + ahead.toMillis(),
+                "COFFER_BACKUP_KEEP_DELETED",
+                "0s");
+    }
+
     /** Runs the command of a page that has these words, with the paths of this test. */
     private String run(ClusterProcesses cluster, String page, String words) throws Exception {
         String line = Files.readString(

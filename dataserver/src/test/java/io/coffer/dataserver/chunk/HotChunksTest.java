@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.checksum.BlockChecksums;
 import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.erasure.Striping;
 import io.coffer.common.io.fault.Attempt.Operation;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
@@ -12,7 +13,9 @@ import io.coffer.common.io.fault.FaultyFileSystem;
 import io.coffer.dataserver.format.ChunkEntry;
 import io.coffer.dataserver.format.ChunkKey;
 import io.coffer.dataserver.format.RecordPlace;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +58,32 @@ final class HotChunksTest {
         IntStream.range(0, 1900).forEach(number -> hot.remove(key(number)));
         IntStream.range(0, 2000).forEach(number -> put(number, 1));
         assertThat(kept(2000)).isEqualTo(2000);
+    }
+
+    /** A chunk of a pack is at most one cell long. A range that crosses a block boundary takes two calls for adjacent blocks, and so one seek. */
+    @Test
+    void aRangeOfACellThatWasNeverReadIsOneAccess() throws Exception {
+        byte[] bytes = OpenStore.bytes(1, Striping.CELL_BYTES);
+        int block = BlockChecksums.BLOCK_SIZE;
+        int length = 20 << 10;
+        FaultyFileSystem files = new FaultyFileSystem(new CrashableFileSystem());
+        try (OpenStore store = OpenStore.on(files)) {
+            store.put(store.address(1), bytes);
+            store.put(store.address(2), bytes);
+        }
+        try (OpenStore store = OpenStore.on(files)) {
+            store.get(store.address(1), 0, 1); // opens the segment
+            List<Long> positions = new ArrayList<>();
+            files.inject(
+                    attempt -> attempt.is(Operation.READ) && positions.add(attempt.position()),
+                    new Fault.Before(() -> {}));
+            for (int from : List.of(block + 1000, 3 * block - 1000)) {
+                assertThat(store.get(store.address(2), from, length))
+                        .isEqualTo(Arrays.copyOfRange(bytes, from, from + length));
+            }
+            long first = positions.getFirst();
+            assertThat(positions).containsExactly(first, first + block, first + 2 * block);
+        }
     }
 
     @Test
