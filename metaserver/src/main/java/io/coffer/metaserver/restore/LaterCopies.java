@@ -19,8 +19,10 @@ import io.coffer.metaserver.state.content.ReclaimRows;
 import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.GroupStore;
 import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.ScalarRows;
 import io.coffer.metaserver.store.Table;
+import io.coffer.metaserver.store.Tables;
 import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -45,6 +47,9 @@ final class LaterCopies {
 
     /** Begins the rows that hold the first bytes of a pack's chunks, by pack and piece. */
     private static final byte HEADS = 'h';
+
+    /** Begins, with a pack and a start, the rows of the entries to which no run of the backup has moved. */
+    private static final byte UNCLAIMED = 'u';
 
     private static final Table<ByteBuffer> BYTES = new Table<>(Family.META, ScalarRows.BYTES);
     private static final Table<ExtentSlice> SLICES = new Table<>(Family.META, ReclaimRows.DUE_EXTENTS.codec());
@@ -92,6 +97,7 @@ final class LaterCopies {
         tx.put(BYTES, head(address.extent(), address.index() % code.width()), head.flip());
         firstPiece(tx, address.extent(), code).flatMap(PackIndex::decode).ifPresent(index -> {
             for (PackIndex.Entry entry : index.entries()) {
+                tx.put(Tables.NUMBERS, unclaimed(address.extent(), entry.start()), 1L);
                 Packing packing = new Packing((int) chunk.extentLength(), entry.start(), entry.origin());
                 tx.put(
                         SLICES,
@@ -154,6 +160,21 @@ final class LaterCopies {
                     (placed, holders) -> copies.add(new Copy(slice.stored().movedTo(packed), holders)));
         }
         return copies;
+    }
+
+    /** Notes that a run has moved to an entry of a later pack, and returns whether runs have moved to all its entries. */
+    boolean claim(ExtentSlice packed) {
+        Transaction tx = scratch.begin();
+        tx.delete(Tables.NUMBERS, unclaimed(packed.extent(), packed.packStart()));
+        scratch.commit(tx, DiskSurvey.SCRATCH_INDEX);
+        try (Rows<Long> left = scratch.begin()
+                .scanPrefix(Tables.NUMBERS, key(UNCLAIMED, packed.extent(), 0).array())) {
+            return !left.valid();
+        }
+    }
+
+    private static byte[] unclaimed(ExtentId pack, int start) {
+        return key(UNCLAIMED, pack, Integer.BYTES).putInt(start).array();
     }
 
     private static byte[] head(ExtentId pack, int piece) {

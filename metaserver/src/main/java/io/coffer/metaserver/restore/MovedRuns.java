@@ -12,9 +12,11 @@ import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.Forwards;
 import io.coffer.metaserver.state.content.RewriteRows;
+import io.coffer.metaserver.state.content.StoredExtent;
 import io.coffer.metaserver.state.content.StoredPart;
 import io.coffer.metaserver.state.content.StoredPiece;
 import io.coffer.metaserver.state.content.StoredRun;
+import io.coffer.metaserver.state.object.ContentRules;
 import io.coffer.metaserver.state.object.ObjectRows;
 import io.coffer.metaserver.state.object.StoredVersion;
 import io.coffer.metaserver.state.rewrite.RunMoves;
@@ -42,6 +44,7 @@ final class MovedRuns {
     private final GroupStore scratch;
     private final Map<VolumeId, Volume> volumes;
     private final Map<VolumeId, VolumeKind> needed = new TreeMap<>();
+    private boolean usesLaterPacks;
 
     MovedRuns(RestoredMetadata metadata, GroupStore scratch) {
         this.metadata = metadata;
@@ -128,7 +131,27 @@ final class MovedRuns {
         if (later != null && RunMoves.inUse(tx, later.slice()) == null) {
             adopt(later, own == null ? Sites.ANY : VolumeKind.of(own).sites());
         }
-        return best == null ? run : moves.move(run, best, RunMoves.NO_BUCKET);
+        if (best == null) {
+            return run;
+        }
+        StoredRun moved = moves.move(run, best, StoredExtent.RESTORED_IN_PART);
+        if (later != null && best.packing() != null) {
+            claim(tx, best);
+        }
+        return moved;
+    }
+
+    private void claim(Transaction tx, ExtentSlice packed) {
+        usesLaterPacks = true;
+        if (survey.laterCopies().claim(packed)) {
+            StoredExtent pack = ContentRules.requireExtent(tx, packed.extent());
+            tx.put(ContentRows.EXTENTS, ContentRows.extent(packed.extent()), pack.withPackedBy(StoredExtent.RESTORED));
+        }
+    }
+
+    /** Whether a run has moved into a pack that was written after the backup. */
+    boolean usesLaterPacks() {
+        return usesLaterPacks;
     }
 
     /** The further failures that an extent of the backup tolerates; negative if it cannot be read. */

@@ -8,6 +8,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.common.metadata.bucket.PolicyChange;
 import io.coffer.common.metadata.cluster.BackupMarks;
 import io.coffer.common.metadata.cluster.BackupNotes;
 import io.coffer.common.metadata.cluster.DocumentReply;
@@ -19,6 +20,7 @@ import io.coffer.metaserver.state.bucket.StoredBucket;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.cluster.Allocators;
 import io.coffer.metaserver.state.cluster.ClusterRows;
+import io.coffer.metaserver.store.GroupStore;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.Table;
@@ -29,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /**
  * Puts the rows of a restored system group right, and has the bucket groups agree with them: the groups were copied one after the other, so a bucket may have
@@ -36,10 +39,12 @@ import java.util.function.BiConsumer;
  */
 final class RenewedCluster {
     private final Transaction tx;
+    private final Function<GroupId, GroupStore> groups;
     private final long nowMillis;
 
-    RenewedCluster(Transaction tx, long nowMillis) {
+    RenewedCluster(Transaction tx, Function<GroupId, GroupStore> groups, long nowMillis) {
         this.tx = tx;
+        this.groups = groups;
         this.nowMillis = nowMillis;
     }
 
@@ -85,17 +90,9 @@ final class RenewedCluster {
                     ValueNames.BACKUP_JOBS,
                     BackupAgenda.open(agenda.value(), sealer).withoutJob().seal(sealer));
         }
-        // A bucket group may have been copied before the runs that the stored position has passed were moved.
-        each(
-                BucketRows.CONVERSIONS,
-                'c',
-                (row, progress) -> tx.put(
-                        BucketRows.CONVERSIONS,
-                        row,
-                        progress.stage() == ConversionProgress.Stage.WALKING ? ConversionProgress.START : progress));
         Map<GroupId, Map<Long, StoredPartition>> partitions = new HashMap<>();
         each(BucketRows.BUCKETS, 'b', (row, stored) -> {
-            Bucket bucket = renewed(stored.bucket());
+            Bucket bucket = renewed(stored.bucket(), renewConversion(stored.bucket()));
             tx.put(BucketRows.BUCKETS, row, new StoredBucket(bucket, stored.foldedName()));
             for (Partition partition : bucket.partitions()) {
                 partitions
@@ -138,7 +135,25 @@ final class RenewedCluster {
         }
     }
 
-    private Bucket renewed(Bucket bucket) {
+    /** Begins a conversion again unless its walk had ended when the bucket's groups were copied, which may lack the moves that it has recorded. */
+    private PolicyChange renewConversion(Bucket bucket) {
+        PolicyChange change = bucket.policyChange();
+        if (change.equals(PolicyChange.NONE)
+                || (!change.converting()
+                        && bucket.partitions().stream().allMatch(partition -> knows(partition, change)))) {
+            return change;
+        }
+        tx.put(BucketRows.CONVERSIONS, BucketRows.conversion(bucket.id()), ConversionProgress.START);
+        return new PolicyChange(change.millis(), true);
+    }
+
+    private boolean knows(Partition partition, PolicyChange change) {
+        StoredPartition found =
+                groups.apply(partition.group()).begin().get(BucketRows.PARTITIONS, Keys.partition(partition.id()));
+        return found != null && found.settings().policyChange().equals(change);
+    }
+
+    private Bucket renewed(Bucket bucket, PolicyChange change) {
         BucketSettings settings = bucket.settings();
         long revision = after(settings.revision());
         return new Bucket(
@@ -155,7 +170,7 @@ final class RenewedCluster {
                                 settings.partition().versioning(),
                                 settings.partition().lock(),
                                 revision,
-                                bucket.policyChange()),
+                                change),
                         settings.ownership(),
                         settings.publicAccessBlock(),
                         settings.accelerationSuspended(),

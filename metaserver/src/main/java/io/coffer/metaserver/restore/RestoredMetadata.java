@@ -2,6 +2,7 @@ package io.coffer.metaserver.restore;
 
 import io.coffer.common.backup.DamagedException;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.BucketId;
@@ -27,6 +28,7 @@ import io.coffer.metaserver.state.bucket.BucketRows;
 import io.coffer.metaserver.state.bucket.StoredBucket;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.cluster.ClusterRows;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.store.AppliedIndex;
 import io.coffer.metaserver.store.GroupKind;
@@ -172,11 +174,15 @@ public final class RestoredMetadata implements AutoCloseable {
             RenewedMap map = new RenewedMap(system, map(), nowMillis);
             founder.ifPresent(map::replaceMetaservers);
             Successors successors = survey.successors();
-            Map<VolumeId, VolumeKind> needed = new MovedRuns(this, scratch).move();
+            MovedRuns runs = new MovedRuns(this, scratch);
+            Map<VolumeId, VolumeKind> needed = runs.move();
+            // A pack proves that the upgrade was finished after the backup, and earlier releases would misread it.
+            int version = runs.usesLaterPacks() ? KnownVersions.DISK_FAULTS : KnownVersions.FIRST;
+            ClusterVersionRules.raise(system, version);
             needed.putAll(successors.choose());
             successors.replace(map.adopt(survey, needed), nowMillis);
             Map<GroupId, Map<Long, StoredPartition>> partitions =
-                    new RenewedCluster(system, nowMillis).renew(notes, sealer, survey.unknown());
+                    new RenewedCluster(system, this::store, nowMillis).renew(notes, sealer, survey.unknown());
             Map<GroupId, LogPosition> positions = new TreeMap<>();
             for (GroupId group : bucketGroups()) {
                 GroupStore store = store(group);
@@ -186,6 +192,7 @@ public final class RestoredMetadata implements AutoCloseable {
                 }
                 Transaction tx = store.begin();
                 RenewedCluster.renew(tx, expected);
+                ClusterVersionRules.raise(tx, version);
                 positions.put(group, commit(store, tx, notes.lastMillis(), nowMillis));
             }
             positions.put(GroupId.SYSTEM, commit(system(), system, notes.lastMillis(), nowMillis));

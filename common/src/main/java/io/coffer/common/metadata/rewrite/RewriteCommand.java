@@ -17,7 +17,8 @@ public sealed interface RewriteCommand<R extends Reply> extends BucketGroupComma
      * partition knows another policy change than the sender, and with EXTENT_TOO_OLD and NO_SUCH_VOLUME as a commit is. After these refusals,
      * and if no run has moved, a new successor is not referenced and its writer may delete it.
      *
-     * @param isNew whether the successors lie in one extent that was written for this command; otherwise they must be in use
+     * @param isNew whether the successors lie in one extent that was written for this command; otherwise they must be in use, and
+     *     a run in an extent only follows the last run that has left the same bytes
      */
     record ReplaceRuns(PartitionRef partition, boolean isNew, List<RunReplacement> replacements)
             implements RewriteCommand<CountReply> {

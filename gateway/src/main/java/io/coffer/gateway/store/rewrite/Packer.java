@@ -192,12 +192,10 @@ public final class Packer implements Step {
         private boolean pack() throws RefusedException, RequestException {
             try {
                 RunRewriter.Target target = rewrites.target(bucket, partition, collected);
-                // Bytes of another layout may be better protected than the policy demands, and only a conversion moves
-                // them.
                 RunRewriter.Result result = rewrites.rewriter.rewrite(
                         target,
                         collected.stream()
-                                .filter(run -> target.layout().fits(run.stored()))
+                                .filter(run -> target.layout().mayPack(run.stored()))
                                 .toList());
                 rewrites.packedBytes.add(result.bytes());
                 isFinal &= result.failed().isEmpty();

@@ -86,10 +86,19 @@ final class PolicyLayout {
             return false;
         }
         if (slice.packing() != null) {
-            return slice.extentLength() < packedBelow() && VolumeKind.of(volume).equals(packKind());
+            return slice.extentLength() < packedBelow() && takesPacks(volume);
         }
         return policy.kindFor(slice.extentLength())
                 .equals(slice.standsInFor() != null ? slice.standsInFor() : VolumeKind.of(volume));
+    }
+
+    /** Whether packing may move stored bytes. Those of another layout may be better protected than the policy demands, and only a conversion moves them. */
+    boolean mayPack(DataRun stored) {
+        if (stored instanceof DataRun.ExtentRun(ExtentSlice slice) && slice.packing() != null) {
+            Volume volume = map.volumes().get(slice.volume());
+            return volume != null && VolumeKind.of(volume).equals(packKind());
+        }
+        return fits(stored);
     }
 
     /** The bytes of all disks that an extent takes in its own scheme. */

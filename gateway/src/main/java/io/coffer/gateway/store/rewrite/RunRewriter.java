@@ -238,19 +238,24 @@ final class RunRewriter {
             ExtentId id = PackIndex.asPack(copier.newId());
             ByteBuffer content = ByteBuffer.allocate(pack.length());
             List<PackIndex.Entry> entries = new ArrayList<>();
+            // The first command moves one run of each entry, because the further runs can only follow that one.
             List<RunReplacement> replacements = new ArrayList<>();
+            List<RunReplacement> further = new ArrayList<>();
             for (int i = 0; i < sources.size(); i++) {
                 Source source = sources.get(i);
                 int start = pack.starts().get(i);
                 try {
                     long origin = read(source, content.slice(start, source.length()));
                     entries.add(new PackIndex.Entry(origin, start, source.length()));
-                    replacements.addAll(source.replacements(
-                            successor(source, id, volume, new Packing(pack.length(), start, origin))));
+                    List<RunReplacement> all = source.replacements(
+                            successor(source, id, volume, new Packing(pack.length(), start, origin)));
+                    replacements.add(all.getFirst());
+                    further.addAll(all.subList(1, all.size()));
                 } catch (ChunkException e) {
                     fail(source, e);
                 }
             }
+            replacements.addAll(further);
             content.duplicate().put(new PackIndex(entries).encode());
             try {
                 boolean taken = !entries.isEmpty() && copier.copy(content, volume, id, () -> commit(replacements));

@@ -2,17 +2,27 @@ package io.coffer.gateway.store.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.gateway.store.rewrite.Packer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,6 +111,20 @@ class PackingTest extends RewriteFixture {
     }
 
     @Test
+    void moreRunsThanOneCommandMovesEndInOnePack() throws Exception {
+        putSmall(3);
+        for (int i = 0; i < RewriteCommand.ReplaceRuns.MAX_REPLACEMENTS; i++) {
+            share(bucket, "small-0", bucket, "copy-" + i);
+            objects.put("copy-" + i, objects.get("small-0"));
+        }
+
+        packLater();
+
+        assertThat(allSlices()).allMatch(slice -> slice.packing() != null);
+        assertThat(store.chunks()).isEqualTo(6);
+    }
+
+    @Test
     void mostlyDeletedPacksAreRepacked() throws Exception {
         putSmall(192);
         packLater();
@@ -146,6 +170,32 @@ class PackingTest extends RewriteFixture {
         packLater();
 
         assertThat(allSlices()).allMatch(slice -> slice.volume().equals(COPIES));
+    }
+
+    /** The first volume of the code has three members in one rack, and the second is spread like the copies. */
+    @Test
+    void aConversionMovesPacksOutOfAVolumeThatToleratesFewerLostRacks() throws Exception {
+        putSmall(20);
+        packLater();
+        for (int i = 0; i < members.size(); i++) {
+            group.given().node(new Node(members.get(i).node(), "s/rack" + Math.max(i, 2) + "/" + i, "host:" + i));
+        }
+        List<Member> spread = new ArrayList<>(members.subList(2, 6));
+        for (int i = 6; i < 8; i++) {
+            Member added = new Member(new NodeId(new UUID(7, i)), new DiskId(new UUID(8, i)));
+            group.given().node(new Node(added.node(), "s/rack" + i + "/new" + i, "new:" + i));
+            group.given().disk(new Disk(added.disk(), added.node(), "/d", Disk.State.HEALTHY, 1L << 40, 1L << 40));
+            spread.add(added);
+        }
+        VolumeId better = new VolumeId(3);
+        group.given()
+                .volume(new Volume(better, 1, "ec-4+2", ProtectionScheme.parse("ec-4+2"), Volume.State.OPEN, spread));
+        maps.refresh();
+
+        buckets.convert(bucket, "ec-4+2");
+        finish(converter);
+
+        assertThat(allSlices()).extracting(ExtentSlice::volume).containsOnly(better);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.coffer.metaserver.state.content;
 
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.reclaim.QueueReply;
 import io.coffer.metaserver.store.Reader;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * goes back, and a head never passes the moment of the command that moves it; so a head only rises.
  */
 public final class ReclaimQueue {
+    /** No map has this volume, so an extent that is queued in it is forgotten without a chunk being deleted. */
+    private static final VolumeId NO_VOLUME = new VolumeId(Long.MAX_VALUE);
+
     private ReclaimQueue() {}
 
     /** Queues something whose bytes are to be given back. */
@@ -32,11 +36,12 @@ public final class ReclaimQueue {
     /** Takes all references from an extent, and queues it to have its chunks deleted. */
     public static void add(Transaction tx, GroupId owner, ExtentId id, StoredExtent extent, long dueMillis) {
         long due = QueueClock.at(tx, dueMillis);
+        VolumeId volume = StoredExtent.RESTORED_IN_PART.equals(extent.packedBy()) ? NO_VOLUME : extent.volume();
         tx.put(ContentRows.EXTENTS, ContentRows.extent(id), extent.withReferences(0, due));
         tx.put(
                 ReclaimRows.DUE_EXTENTS,
                 ReclaimRows.dueExtent(due, id),
-                new ExtentSlice(id, extent.volume(), owner, extent.length(), 0, extent.length()));
+                new ExtentSlice(id, volume, owner, extent.length(), 0, extent.length()));
     }
 
     /** The rows of {@link ReclaimRows#DUE_RELEASES} that are due, oldest first. */

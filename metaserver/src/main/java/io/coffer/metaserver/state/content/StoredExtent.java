@@ -22,6 +22,12 @@ public record StoredExtent(
         long dueMillis,
         @Nullable BucketId packedBy,
         long liveBytes) {
+    /** In place of the bucket of a pack that a restore has found. No bucket has this id, so only the weekly walk repacks it. */
+    public static final BucketId RESTORED = new BucketId(Long.MAX_VALUE);
+
+    /** The same for a pack that also has bytes that the backup lacks. A newer backup may need them, so its chunks become orphans when it is released. */
+    public static final BucketId RESTORED_IN_PART = new BucketId(Long.MAX_VALUE - 1);
+
     public StoredExtent {
         if (references < 0 || references > 0 && dueMillis != 0) {
             throw new IllegalArgumentException("an extent with " + references + " references, due " + dueMillis);
@@ -42,6 +48,10 @@ public record StoredExtent(
                 0,
                 packedBy,
                 packedBy == null ? 0 : liveBytes + count * slice.extentLength());
+    }
+
+    public StoredExtent withPackedBy(BucketId bucket) {
+        return new StoredExtent(volume, length, references, dueMillis, bucket, liveBytes);
     }
 
     public StoredExtent withReferences(long newReferences, long newDueMillis) {

@@ -211,9 +211,14 @@ public final class RewriteRules {
                 || (stored instanceof DataRun.ExtentRun(ExtentSlice before) && before.origin() != successor.origin())) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "extent " + successor.extent() + " has other bytes");
         }
-        if (stored instanceof DataRun.ExtentRun(ExtentSlice before)
-                && ContentRules.requireExtent(tx, before.extent()).references() > 1) {
-            RewriteRows.putSuccessor(tx, before, successor);
+        if (stored instanceof DataRun.ExtentRun(ExtentSlice before)) {
+            // A backup that already knows the successor finds it only by this row.
+            if (!isNew && !successor.equals(RewriteRows.successor(tx, before))) {
+                return false;
+            }
+            if (isNew && ContentRules.requireExtent(tx, before.extent()).references() > 1) {
+                RewriteRows.putSuccessor(tx, before, successor);
+            }
         }
         if (successor.packing() == null) {
             RewriteRows.countExtent(tx, scope.bucket(), successor);

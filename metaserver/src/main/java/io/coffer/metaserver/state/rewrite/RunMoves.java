@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Moves runs to other copies of their bytes, and keeps the references of extents exact. It serves one command, or one step of a restore. */
 public final class RunMoves {
-    /** In place of the bucket of a pack that a restore has found. No bucket has this id, so only the weekly walk repacks it. */
-    public static final BucketId NO_BUCKET = new BucketId(Long.MAX_VALUE);
-
     private final Transaction tx;
     private final Stamp stamp;
     private final List<StoredRun> replaced = new ArrayList<>();

@@ -1,0 +1,222 @@
+package io.coffer.metaserver.restore;
+
+import static io.coffer.metaserver.machine.TestGroup.GROUP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.chunk.ChunkAddress;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.erasure.ErasureCode;
+import io.coffer.common.erasure.PackIndex;
+import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.encryption.Seal;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.Packing;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.rewrite.ConversionCommand;
+import io.coffer.common.metadata.rewrite.ConversionProgress;
+import io.coffer.common.metadata.rewrite.FindRuns;
+import io.coffer.common.metadata.rewrite.FoundRun;
+import io.coffer.common.metadata.rewrite.ListConversions;
+import io.coffer.common.metadata.rewrite.RewriteCommand;
+import io.coffer.common.metadata.rewrite.RunReplacement;
+import io.coffer.metaserver.machine.TestGroup;
+import io.coffer.metaserver.state.content.Content;
+import io.coffer.metaserver.state.content.ReclaimQueue;
+import io.coffer.metaserver.state.content.StoredRun;
+import io.coffer.metaserver.state.object.ContentRules;
+import io.coffer.metaserver.store.Transaction;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Restores of backups whose extents were converted or packed since. */
+final class RewrittenRestoreTest extends RestoreFixture {
+    /** Stores a pack of two extents in {@link #LATER}. They lie in its second and third chunk. */
+    private ExtentId pack(ExtentId first, ExtentId second, int... bySlot) {
+        ExtentId pack = PackIndex.asPack(ExtentId.create(takenMillis + DAY, random));
+        ByteBuffer[] chunks =
+                Stream.generate(() -> ByteBuffer.allocate(LENGTH)).limit(5).toArray(ByteBuffer[]::new);
+        chunks[0]
+                .duplicate()
+                .put(new PackIndex(List.of(
+                                new PackIndex.Entry(first.low(), LENGTH, LENGTH),
+                                new PackIndex.Entry(second.low(), 2 * LENGTH, LENGTH)))
+                        .encode());
+        ErasureCode.of(new ProtectionScheme.ErasureCoded(3, 2))
+                .encode(Arrays.copyOf(chunks, 3), Arrays.copyOfRange(chunks, 3, 5));
+        store(LATER, 3 * LENGTH, pack, bySlot);
+        for (int slot = 0; slot < chunks.length; slot++) {
+            disks.contents.put(
+                    new ChunkAddress(LATER.members().get(slot).disk(), LATER.id(), 1, pack, slot),
+                    chunks[slot].clear());
+        }
+        return pack;
+    }
+
+    /** Moves the run of a key before the backup, and returns whether it has moved. */
+    private boolean move(String key, boolean isNew, ExtentSlice successor) throws RefusedException {
+        FoundRun run = group.ask(new FindRuns(ref(bucket), key, ByteBuffer.allocate(0), Long.MAX_VALUE, false, 1))
+                .runs()
+                .getFirst();
+        RunReplacement replacement =
+                new RunReplacement(run.position(), RunReplacement.fingerprint(run.stored()), successor);
+        return group.tell(new RewriteCommand.ReplaceRuns(ref(bucket), isNew, List.of(replacement)))
+                        .count()
+                == 1;
+    }
+
+    private static ExtentSlice packed(ExtentId pack, int start, ExtentId origin) {
+        return new ExtentSlice(
+                pack,
+                CODED.id(),
+                GROUP,
+                LENGTH,
+                0,
+                LENGTH,
+                Seal.NONE,
+                null,
+                0,
+                new Packing(3 * LENGTH, start, origin.low()));
+    }
+
+    @Test
+    void anExtentThatWasConvertedAndDeletedSinceIsFoundInAVolumeOfAnyScheme() throws Exception {
+        ExtentId coded = successor(put("to-code", extent(COPIES)));
+        store(LATER, coded, 7, 6, 5, 4, 3);
+        Volume laterCopies = volume(4, VolumeKind.parse("replica-2"), 5, 6);
+        ExtentId copies = successor(put("to-copies", extent(CODED)));
+        store(laterCopies, copies, 5, 6);
+        ExtentId kept = put("kept", extent(COPIES));
+        store(COPIES, kept, 0, 1, 2);
+        store(LATER, successor(kept), 7, 6, 5, 4, 3);
+
+        assertThat(restore()).isEmpty();
+
+        assertThat(sliceOf("to-code").extent()).isEqualTo(coded);
+        assertThat(sliceOf("to-copies").extent()).isEqualTo(copies);
+        assertThat(sliceOf("kept").extent()).isEqualTo(kept);
+        assertThat(membersOf(LATER)).isEqualTo(LATER.members());
+        assertThat(membersOf(laterCopies)).isEqualTo(laterCopies.members());
+        assertThat(restored.survey().unknown().chunks()).isEqualTo(5);
+    }
+
+    @Test
+    void aCopyFollowsToTheSuccessorThatTheBackupKnows() throws Exception {
+        ExtentSlice shared = extent(COPIES);
+        put("a", shared);
+        VersionId version = group.ask(new ObjectQuery.GetObject(ref(bucket), "a", VersionSelector.LATEST, Window.NONE))
+                .version()
+                .version();
+        group.tell(new ObjectCommand.PutObject(
+                ref(bucket),
+                "b",
+                TestGroup.OWNER,
+                TestGroup.ETAG,
+                LENGTH,
+                null,
+                ObjectAttributes.EMPTY,
+                new Payload.Shared(ref(bucket), "a", version, 0, LENGTH),
+                WriteCondition.NONE,
+                Versioning.UNVERSIONED));
+        ExtentSlice coded = shared.codedAs(successor(shared.extent()), CODED.id());
+        move("a", true, coded);
+        store(CODED, coded.extent(), 0, 1, 2, 3, 4);
+
+        assertThat(restore()).isEmpty();
+
+        assertThat(sliceOf("b")).isEqualTo(coded);
+    }
+
+    @Test
+    void packedBytesAreFoundByTheIndexEvenWithoutTheChunkThatHoldsIt() throws Exception {
+        ExtentId second = put("b", extent(COPIES));
+        ExtentId pack = pack(put("a", extent(COPIES)), second, GONE, 6, 5, 4, 3);
+        put("deleted", extent(COPIES));
+
+        assertThat(restore()).containsExactly("deleted");
+
+        assertThat(sliceOf("b").extent()).isEqualTo(pack);
+        assertThat(sliceOf("b").packing()).isEqualTo(new Packing(3 * LENGTH, 2 * LENGTH, second.low()));
+        assertThat(restored.survey().unknown().chunks()).isZero();
+    }
+
+    /** A restore reads only the indexes of the packs that its backup does not know. */
+    @Test
+    void noRunMovesIntoAKnownPackWithoutARowThatLeadsThere() throws Exception {
+        ExtentId first = put("a", extent(COPIES));
+        ExtentId second = put("b", extent(COPIES));
+        ExtentId pack = PackIndex.asPack(ExtentId.create(takenMillis, random));
+
+        assertThat(move("a", true, packed(pack, LENGTH, first))).isTrue();
+        assertThat(move("b", false, packed(pack, 2 * LENGTH, second))).isFalse();
+    }
+
+    @Test
+    void aPackThatAlsoHasLaterObjectsIsNotDeletedWithTheObjectsOfTheBackup() throws Exception {
+        ExtentId own = pack(put("a", extent(COPIES)), put("b", extent(COPIES)), 7, 6, 5, 4, 3);
+        ExtentId mixed = pack(put("c", extent(COPIES)), extent(COPIES).extent(), 7, 6, 5, 4, 3);
+        assertThat(restore()).isEmpty();
+
+        Transaction tx = restored.store(GROUP).begin();
+        for (String key : List.of("a", "b", "c")) {
+            new ContentRules(GROUP)
+                    .release(
+                            tx,
+                            new Content.Runs(List.of(new StoredRun.InExtent(sliceOf(key)))),
+                            takenMillis + 31 * DAY);
+        }
+
+        List<ExtentSlice> due = ReclaimQueue.extents(tx, Long.MAX_VALUE, 10);
+        assertThat(due).extracting(ExtentSlice::extent).containsExactlyInAnyOrder(own, mixed);
+        assertThat(due)
+                .as("only chunks in the volumes of the map are deleted")
+                .filteredOn(slice -> restored.map().volumes().containsKey(slice.volume()))
+                .extracting(ExtentSlice::extent)
+                .containsExactly(own);
+    }
+
+    /** An earlier release would return the first bytes of the pack. */
+    @Test
+    void aBackupFromBeforeTheUpgradeGetsTheVersionOfItsPacks() throws Exception {
+        pack(put("a", extent(COPIES)), put("b", extent(COPIES)), 7, 6, 5, 4, 3);
+
+        assertThat(restore()).isEmpty();
+
+        assertThat(restored.ask(new ClusterQuery.GetClusterId()).version()).isEqualTo(KnownVersions.DISK_FAULTS);
+        assertThat(restored.store(GROUP).version()).isEqualTo(KnownVersions.DISK_FAULTS);
+    }
+
+    @Test
+    void aConversionThatEndedAfterItsBucketGroupWasCopiedBeginsAgain() throws Exception {
+        try (TestGroup system = openSystem()) {
+            long begun = system.tell(new ConversionCommand.ConvertBucket(bucket.id(), "ec-3+2"))
+                    .bucket()
+                    .policyChange()
+                    .millis();
+            system.tell(new ConversionCommand.NoteConversion(
+                    bucket.id(), begun, ConversionProgress.START.with(ConversionProgress.Stage.CONVERTED, "")));
+        }
+
+        restore();
+
+        assertThat(restored.ask(new ListConversions(true)).conversions())
+                .singleElement()
+                .matches(conversion -> conversion.progress().equals(ConversionProgress.START))
+                .matches(conversion -> conversion.bucket().policyChange().converting());
+    }
+}
