@@ -57,7 +57,7 @@ export const de: typeof en = {
     slow: "Die Platte ist viel langsamer als die anderen und wird beim Lesen und Schreiben möglichst gemieden. Prüfen Sie Platte und Kabel, und ersetzen Sie die Platte, wenn sie langsam bleibt.",
     nearlyFull:
       "Weniger als ein Zehntel ist frei. Fügen Sie Platten hinzu oder löschen Sie Objekte, bevor sie voll ist.",
-    full: "Die Platte nimmt nichts mehr an, bleibt aber lesbar. Löschen Sie Objekte, oder fügen Sie so viele Platten hinzu, wie das Schutzschema Teile hat.",
+    full: "Die Platte nimmt nichts mehr an, bleibt aber lesbar. Löschen Sie Objekte, oder fügen Sie Platten hinzu.",
     readOnly:
       "Die Platte nimmt nichts an, bleibt aber lesbar. Prüfen Sie das Kernel-Protokoll ihres Hosts, und hängen Sie sie wieder beschreibbar ein.",
     placeholder:

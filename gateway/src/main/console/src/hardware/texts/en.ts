@@ -55,7 +55,7 @@ export const en = {
     maintenance: "The node is in maintenance, so its data are not rebuilt while it is down.",
     slow: "The disk is much slower than its peers, so reads and writes avoid it where they can. Check the disk and its cable, and replace it if it stays slow.",
     nearlyFull: "Less than a tenth is free. Add disks or delete objects before it is full.",
-    full: "The disk takes no more writes, but stays readable. Delete objects, or add as many disks as the protection scheme has chunks.",
+    full: "The disk takes no more writes, but stays readable. Delete objects, or add disks.",
     readOnly:
       "The disk takes no writes, but stays readable. Check the kernel's log on its host, and mount it writable again.",
     placeholder:

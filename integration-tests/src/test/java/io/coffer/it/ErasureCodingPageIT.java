@@ -1,11 +1,9 @@
 package io.coffer.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.coffer.common.suite.Suite;
 import io.coffer.it.store.Store;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +12,6 @@ import java.time.LocalTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Tag;
@@ -44,10 +41,7 @@ class ErasureCodingPageIT {
 
     @Test
     void twoNodesAreLostAndRepairedAndNoRequestFails() throws Exception {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                        .anyMatch(path -> Files.isExecutable(Path.of(path, "aws"))),
-                "the AWS CLI is not installed");
+        PageCommands.assumeAwsCli();
         int port = ClusterProcesses.freeRow(2);
         page = new PageCommands("docs/start/erasure-coding.md", directory, port, MixedLoad.rootKey(directory));
         try {

@@ -30,12 +30,19 @@ public final class MixedLoad implements AutoCloseable {
     private static final int FIRST_PART_BYTES = 5 << 20;
 
     private final KnownObjects objects;
+    private final Duration pause;
     private final AtomicInteger rounds = new AtomicInteger();
     private final CompletableFuture<Void> running;
     private volatile boolean stopped;
 
     /** @param bucket exists and is empty */
     public MixedLoad(Store store, String bucket) {
+        this(store, bucket, PAUSE);
+    }
+
+    /** @param pause the time between two writes */
+    MixedLoad(Store store, String bucket, Duration pause) {
+        this.pause = pause;
         this.objects = new KnownObjects(store, bucket);
         objects.put(FIRST_PART, FIRST_PART_BYTES);
         this.running = CompletableFuture.runAsync(this::run, Thread.ofPlatform().name("load-" + bucket)::start);
@@ -57,7 +64,7 @@ public final class MixedLoad implements AutoCloseable {
             for (Runnable write : writes(rounds.get())) {
                 write.run();
                 objects.checkAny();
-                LockSupport.parkNanos(PAUSE.toNanos());
+                LockSupport.parkNanos(pause.toNanos());
             }
             rounds.incrementAndGet();
         }

@@ -1,8 +1,10 @@
 package io.coffer.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.coffer.rules.Checkout;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The indented commands of a page, run by a shell one after the other, in a directory of their own and against a store on other ports than the page's. */
 final class PageCommands {
@@ -37,6 +40,19 @@ final class PageCommands {
         environment.put("AWS_DEFAULT_REGION", "us-east-1");
         environment.put("AWS_EC2_METADATA_DISABLED", "true");
         environment.put("AWS_MAX_ATTEMPTS", "1");
+    }
+
+    /** Skips the test on a machine without the AWS CLI. */
+    static void assumeAwsCli() {
+        assumeTrue(
+                Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                        .anyMatch(path -> Files.isExecutable(Path.of(path, "aws"))),
+                "the AWS CLI is not installed");
+    }
+
+    /** The variables of the page's commands. */
+    Map<String, String> environment() {
+        return Map.copyOf(environment);
     }
 
     /** Runs the next command, which must have these words in it and succeed. Returns what it printed. */

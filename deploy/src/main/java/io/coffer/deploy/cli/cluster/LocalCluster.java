@@ -388,12 +388,17 @@ final class LocalCluster implements AutoCloseable {
         return free ? next::nextInt : () -> freePort(taken);
     }
 
-    /** Neither a process nor a directory has it. The directories of removed nodes stay, and those of lost nodes may be gone. */
+    /**
+     * Neither a process nor the files of a former one have it. The directories of removed nodes stay, and those of lost nodes may be gone. A
+     * directory that has only a mounted disk is waiting for its node.
+     */
     private String freeName(ClusterLayout layout, Node.Role role) throws IOException {
         List<String> taken = layout.nodes().stream().map(ClusterNode::name).toList();
         for (int number = 1; ; number++) {
             String name = ClusterNode.command(role) + "-" + number;
-            if (!taken.contains(name) && !directory.exists(name)) {
+            if (!taken.contains(name)
+                    && !directory.exists(name + "/" + NodeFiles.CONFIG)
+                    && !directory.exists(name + "/data")) {
                 return name;
             }
         }
