@@ -9,9 +9,9 @@ import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.auth.SessionTokens;
 import io.coffer.gateway.access.identity.Passwords;
+import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -149,13 +149,14 @@ public final class BrowserSessions {
     }
 
     /**
-     * The session of a request, or NotSignedIn.
-     *
-     * @param id the {@link SignedIn#id} that the request names. Without one, its cookies must have exactly one holder
+     * The session that a request names in {@link #HEADER} or {@link #PARAMETER}, or NotSignedIn. Any page can make a link, so only the header
+     * may ask for {@link #ANY_SESSION}. The cookies must then have exactly one holder.
      */
-    public SignedIn require(Headers headers, @Nullable String id, boolean secure) throws RequestException {
-        List<String> sent = cookie.in(headers, secure).stream()
-                .filter(token -> id == null || id.equals(ANY_SESSION) || belongsTo(token, id))
+    public SignedIn require(Request request, boolean secure) throws RequestException {
+        String header = request.headers().first(HEADER);
+        String id = header != null ? header : request.query().first(PARAMETER);
+        List<String> sent = cookie.in(request.headers(), secure).stream()
+                .filter(token -> ANY_SESSION.equals(header) || belongsTo(token, id))
                 .toList();
         if (sent.size() > MAX_COOKIES) {
             // Ignoring the surplus would let another page of this host hide the person's own cookie behind its own.
@@ -174,7 +175,7 @@ public final class BrowserSessions {
                 .orElseThrow(() -> new RequestException(RequestError.NOT_SIGNED_IN));
     }
 
-    private boolean belongsTo(String token, String id) {
+    private boolean belongsTo(String token, @Nullable String id) {
         return tokens.open(token, SessionTokens.Use.BROWSER)
                 .filter(session -> session.accessKey().equals(id))
                 .isPresent();

@@ -12,7 +12,7 @@ import io.coffer.gateway.core.sender.Identity;
  * @param token the value of the cookie
  */
 public record SignedIn(Session session, Identity.Signed identity, String token) {
-    /** Names this sign-in. It is no secret, and renewals keep it. */
+    /** Names this sign-in. It grants nothing without the cookie, other pages cannot guess it, and renewals keep it. */
     public String id() {
         return session.accessKey();
     }

@@ -26,27 +26,23 @@ record AdminSenders(AdminParts parts) {
             throw AdminException.denied(
                     "the admin interface takes no presigned links: put the signature into the Authorization header");
         }
-        if (!headers.contains(BrowserSessions.HEADER) && !isDownloadOfBrowser(request, secure, route)) {
+        if (!headers.contains(BrowserSessions.HEADER) && !isDownloadOfBrowser(request, route)) {
             requireNotOfS3(request);
             return parts.authenticator().authenticate(request, parts.clock().millis());
         }
         requireOwnSite(headers);
-        String id = headers.contains(BrowserSessions.HEADER)
-                ? headers.first(BrowserSessions.HEADER)
-                : request.query().first(BrowserSessions.PARAMETER);
-        SignedIn session = parts.browsers().require(headers, id, secure);
+        SignedIn session = parts.browsers().require(request, secure);
         browser.uses(session);
         return new Authentication(session.identity(), PayloadCheck.UNSIGNED, Authenticator.ofSession(headers));
     }
 
     /** Links, pictures and videos cannot send a header. A proxy may have asked the browser for a password of its own. */
-    private boolean isDownloadOfBrowser(Request request, boolean secure, Optional<Route> route)
-            throws RequestException {
+    private static boolean isDownloadOfBrowser(Request request, Optional<Route> route) throws RequestException {
         return request.method().equals("GET")
                 && route.filter(found -> found.answer().shape() == Route.Shape.BYTES)
                         .isPresent()
                 && Authenticator.serviceInHeader(request).isEmpty()
-                && !parts.browsers().cookie().in(request.headers(), secure).isEmpty();
+                && request.query().contains(BrowserSessions.PARAMETER);
     }
 
     /** Keeps other sites from signing a visitor in to an account of theirs. */

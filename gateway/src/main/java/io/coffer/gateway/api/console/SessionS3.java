@@ -90,8 +90,7 @@ public final class SessionS3 implements FrontEnd {
                 throw notOfPage();
             }
             return new Authentication(
-                    sessions.require(request.headers(), request.headers().first(BrowserSessions.HEADER), secure)
-                            .identity(),
+                    sessions.require(request, secure).identity(),
                     PayloadDeclaration.withoutKey(request),
                     Authenticator.ofSession(request.headers()));
         }

@@ -14,6 +14,7 @@ import io.coffer.gateway.access.browser.BrowserSessions;
 import io.coffer.gateway.access.browser.ConsoleSettings;
 import io.coffer.gateway.access.browser.SignedIn;
 import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
@@ -88,7 +89,14 @@ final class AdminSessionsTest extends TenantsFixture {
         refused(ofBrowser("GET", "/v1/whoami", "", HEADER, "cookie"), 401, "NotSignedIn");
         refused(unsigned("GET", "/v1/session"), 403, "AccessDenied");
 
-        String download = "/v1/buckets/none/object?key=k";
+        cookie = sent.split("=", 2)[1];
+        String unnamed = "/v1/buckets/none/object?key=k";
+        refused(ofBrowser("GET", unnamed, "", "Cookie", sent), 403, "AccessDenied");
+        for (String any : List.of("", "cookie")) {
+            refused(ofBrowser("GET", unnamed + "&x-coffer-session=" + any, "", "Cookie", sent), 401, "NotSignedIn");
+        }
+        String download =
+                unnamed + "&x-coffer-session=" + call("GET session").get("id").asString();
         refused(ofBrowser("GET", download, "", "Cookie", sent, "Sec-Fetch-Site", "same-origin"), 404, "NoSuchBucket");
         for (String site : List.of("same-site", "cross-site")) {
             refused(ofBrowser("GET", download, "", "Cookie", sent, "Sec-Fetch-Site", site), 403, "AccessDenied");
@@ -151,8 +159,10 @@ final class AdminSessionsTest extends TenantsFixture {
         BrowserSessions elsewhere = withLife(new ConsoleSettings().sessionLife());
         String other = signIn(ANN);
         String first = signIn(ANN);
-        Headers request = Headers.of("Cookie", browsers.cookie().name() + '=' + first);
-        SignedIn seenElsewhere = elsewhere.require(request, null, false);
+        Headers headers =
+                Headers.of(HEADER, "cookie", "Cookie", browsers.cookie().name() + '=' + first);
+        Request request = Request.parse("GET", "/v1/session", headers, null);
+        SignedIn seenElsewhere = elsewhere.require(request, false);
         cookie = first;
         cookie = cookieOf(send("POST session/renew"));
 
@@ -161,7 +171,7 @@ final class AdminSessionsTest extends TenantsFixture {
         assertThat(List.of(first, cookie)).noneMatch(this::works);
         assertThat(works(other)).isTrue();
         assertThatThrownBy(() -> elsewhere.renew(seenElsewhere)).hasMessageContaining("Sign in again");
-        assertThatThrownBy(() -> elsewhere.require(request, null, false)).hasMessageContaining("Sign in again");
+        assertThatThrownBy(() -> elsewhere.require(request, false)).hasMessageContaining("Sign in again");
     }
 
     @Test

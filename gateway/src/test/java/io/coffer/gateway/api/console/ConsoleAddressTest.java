@@ -88,7 +88,7 @@ final class ConsoleAddressTest {
                         .headers())
                 .noneMatch(line -> line.lowerCaseName().startsWith("access-control"));
         assertThat(send("GET", page, "", "Cookie", cookie).status()).isEqualTo(403);
-        assertThat(send("GET", "/v1/buckets/photos/object?key=page", "", "Cookie", cookie)
+        assertThat(ofPage("GET", "/v1/buckets/photos/object?key=page", "")
                         .headers()
                         .first("Cross-Origin-Resource-Policy"))
                 .isEqualTo("same-origin");

@@ -35,8 +35,9 @@ public final class DeliveryRoutes {
 
     private static List<Route> host(HostOperations hosts, Downloads downloads, Archives archives) {
         Field key = Field.name("key", "The key of the object.").needed();
-        Field session =
-                Field.text(BrowserSessions.PARAMETER, "Replaces the header X-Coffer-Session in a browser's link.");
+        Field session = Field.text(
+                BrowserSessions.PARAMETER,
+                "The session's id, which replaces the header X-Coffer-Session in a browser's link.");
         return List.of(
                 route(
                                 "GetDelivery",
