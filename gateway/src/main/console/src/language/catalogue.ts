@@ -1,3 +1,5 @@
+import { storage } from "../api/storage";
+
 export const languages = { en: "English", de: "Deutsch", ko: "한국어" };
 
 export type Language = keyof typeof languages;
@@ -10,14 +12,14 @@ function isLanguage(code: string | null | undefined): code is Language {
 
 /** The person's choice, or else the browser's first language that the console has. */
 export const language: Language =
-  [localStorage.getItem(STORED_AS), ...navigator.languages.map((tag) => tag.split("-")[0])].find(isLanguage) ?? "en";
+  [storage.get(STORED_AS), ...navigator.languages.map((tag) => tag.split("-")[0])].find(isLanguage) ?? "en";
 
 /** The locale of numbers and dates: the browser's regional variant of the language. */
 export const locale =
   navigator.languages.find((tag) => /^[a-z]{2}(-[A-Z]{2})?$/.test(tag) && tag.startsWith(language)) ?? language;
 
 export function chooseLanguage(chosen: Language) {
-  localStorage.setItem(STORED_AS, chosen);
+  storage.set(STORED_AS, chosen);
   location.reload();
 }
 

@@ -2,10 +2,10 @@ import { Alert, Button, Stack, Text, TextInput } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { CircleAlert, KeyRound } from "lucide-react";
 import { type ChangeEvent, useState } from "react";
-import { admin, answer, type Schema } from "../api/admin";
+import type { Schema } from "../api/admin";
 import { isRefusal } from "../api/http";
 import { causeOf } from "../ui/Failure";
-import { lastSession } from "./lastSession";
+import { beginSession } from "./beginSession";
 import { NewPassword } from "./NewPassword";
 import { remembered } from "./remembered";
 import { t } from "./texts";
@@ -30,10 +30,9 @@ export function SignInForm({ method, previous, onDone }: Props) {
     directory: { directoryUser: name, password: secret },
   };
   const signIn = useMutation({
-    mutationFn: () => answer(admin.POST("/v1/session", { body: bodies[method] })),
+    mutationFn: () => beginSession(bodies[method]),
     gcTime: 0,
     onSuccess: (session) => {
-      lastSession.begin(session.id);
       remembered.set("method", method);
       if (method === "password") remembered.set("account", account);
       onDone(session);

@@ -1,6 +1,7 @@
 import { useEffect } from "react";
 import { admin, answer } from "../api/admin";
-import { base, NO_SESSION, SESSION } from "../api/http";
+import { base, SESSION, SESSION_HEADER } from "../api/http";
+import { storage } from "../api/storage";
 
 /**
  * Holds the id of the session that was last begun at this console. Pages at other ports of the host can set cookies but cannot
@@ -8,13 +9,17 @@ import { base, NO_SESSION, SESSION } from "../api/http";
  */
 const KEY = `coffer-session ${base}`;
 
-const headers = () => ({ [SESSION]: localStorage.getItem(KEY) ?? NO_SESSION });
+const headers = () => ({ [SESSION]: storage.get(KEY) ?? SESSION_HEADER[SESSION] });
 
 export const lastSession = {
-  begin: (id: string) => localStorage.setItem(KEY, id),
+  /** Tells whether the storage has taken the id. */
+  begin(id: string) {
+    storage.set(KEY, id);
+    return storage.get(KEY) === id;
+  },
   fetch: () => answer(admin.GET("/v1/session", { headers: headers() })),
   end: () => admin.DELETE("/v1/session", { headers: headers() }),
-  forget: () => localStorage.removeItem(KEY),
+  forget: () => storage.remove(KEY),
 };
 
 export function useNewsOfOtherTabs(news: "signed-in" | "signed-out", react: () => void) {

@@ -1,6 +1,6 @@
 import { admin, answer } from "../api/admin";
 import { base } from "../api/http";
-import { lastSession } from "./lastSession";
+import { beginSession } from "./beginSession";
 import { remembered } from "./remembered";
 import { t } from "./texts";
 
@@ -36,8 +36,7 @@ export async function returnFromProvider() {
   if (!code) throw new Error(t.providerRefused(query.get("error_description") ?? query.get("error") ?? ""));
   const state = query.get("state");
   if (!state || state !== sessionStorage.getItem(STATE)) throw new Error(t.notBegunHere);
-  const body = { code, state, issuer: query.get("iss") ?? undefined };
-  lastSession.begin((await answer(admin.POST("/v1/session", { body }))).id);
+  await beginSession({ code, state, issuer: query.get("iss") ?? undefined });
   remembered.set("signed-out", "");
   leaveReturnPage();
 }

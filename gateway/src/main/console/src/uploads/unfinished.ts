@@ -1,3 +1,4 @@
+import { storage } from "../api/storage";
 import type { Multipart, Upload } from "./upload";
 
 const PREFIX = "coffer-upload:";
@@ -7,7 +8,7 @@ const nameOf = ({ batch, key }: Upload) => PREFIX + JSON.stringify([batch.holder
 
 function read(name: string): Multipart | undefined {
   try {
-    const stored: Multipart = JSON.parse(localStorage.getItem(name) ?? "");
+    const stored: Multipart = JSON.parse(storage.get(name) ?? "");
     return Date.now() - stored.began < KEPT_MILLIS ? stored : undefined;
   } catch {
     return undefined;
@@ -17,18 +18,14 @@ function read(name: string): Multipart | undefined {
 /** The multipart upload that an earlier page began for this key. Its parts may be those of another file. */
 export const recall = (upload: Upload) => read(nameOf(upload));
 
-export function remember(upload: Upload, multipart: Multipart) {
-  try {
-    localStorage.setItem(nameOf(upload), JSON.stringify(multipart));
-  } catch {
-    // With a full storage the upload continues, but a reload loses its latest parts.
-  }
-}
+/** With a full storage the upload continues, but a reload loses its latest parts. */
+export const remember = (upload: Upload, multipart: Multipart) =>
+  storage.set(nameOf(upload), JSON.stringify(multipart));
 
-export const forget = (upload: Upload) => localStorage.removeItem(nameOf(upload));
+export const forget = (upload: Upload) => storage.remove(nameOf(upload));
 
 export function forgetExpired() {
-  for (const name of Object.keys(localStorage)) {
-    if (name.startsWith(PREFIX) && !read(name)) localStorage.removeItem(name);
+  for (const name of storage.names()) {
+    if (name.startsWith(PREFIX) && !read(name)) storage.remove(name);
   }
 }

@@ -32,6 +32,8 @@ export const de: typeof en = {
   signInAgain: "Erneut anmelden",
   backToSignIn: "Zurück zur Anmeldung",
   notBegunHere: "Diese Anmeldung wurde nicht in diesem Tab begonnen. Melden Sie sich erneut an.",
+  notKept:
+    "Dieser Browser hat die Sitzung nicht gespeichert. Erlauben Sie Cookies und Websitedaten für diese Adresse, und melden Sie sich erneut an.",
   popupBlocked: "Der Browser hat das Fenster des Anbieters blockiert. Erlauben Sie Pop-ups für diese Seite.",
   providerRefused: (reason: string) => `Der Anbieter hat Sie nicht angemeldet: ${reason}`,
 };

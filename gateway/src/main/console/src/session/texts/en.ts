@@ -29,6 +29,7 @@ export const en = {
   signInAgain: "Sign in again",
   backToSignIn: "Back to sign-in",
   notBegunHere: "This sign-in was not begun in this tab. Sign in again.",
+  notKept: "This browser has not kept the session. Allow cookies and site data for this address, and sign in again.",
   popupBlocked: "The browser has blocked the provider's window. Allow pop-ups for this page.",
   providerRefused: (reason: string) => `The provider has not signed you in: ${reason}`,
 };

@@ -30,6 +30,7 @@ export const ko: typeof en = {
   signInAgain: "다시 로그인",
   backToSignIn: "로그인으로 돌아가기",
   notBegunHere: "이 탭에서 시작한 로그인이 아닙니다. 다시 로그인하세요.",
+  notKept: "브라우저가 세션을 저장하지 않았습니다. 이 주소의 쿠키와 사이트 데이터를 허용한 뒤 다시 로그인하세요.",
   popupBlocked: "브라우저가 공급자 창을 차단했습니다. 이 페이지의 팝업을 허용하세요.",
   providerRefused: (reason: string) => `공급자가 로그인을 거부했습니다: ${reason}`,
 };

@@ -120,7 +120,17 @@ final class CompanySignInIT {
             assertThat(console.button("Signed in as ann@root")).isVisible();
             assertThat(call(console, "GET", "v1/session", "").text())
                     .contains("user/federated/ann", "https://s3.example.com");
+            assertThatAnotherSessionIsRefused(console);
         }
+    }
+
+    /** Replaces the cookie without the console's help, as a page at another port of the host can. */
+    private void assertThatAnotherSessionIsRefused(Console console) {
+        console.page().navigate("about:blank");
+        String pair = "{\"accessKey\":\"%s\",\"secretKey\":\"%s\"}"
+                .formatted(StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
+        assertThat(call(console, "POST", "v1/session", pair)).isOK();
+        assertThat(console.go("/buckets").button("Continue with Example")).isVisible();
     }
 
     @Test
@@ -152,6 +162,7 @@ final class CompanySignInIT {
                 console.button("Continue with Example").click();
                 assertThat(console.link("of-cid")).isVisible();
                 assertThat(page.evaluate("window.unsaved")).isEqualTo("kept");
+                assertThatAnotherSessionIsRefused(console);
             }
         }
     }
