@@ -32,7 +32,8 @@ export function DiskDetails({ disk, node, inventory, open, leave }: PanelProps &
         ]}
       />
       {advice && <Text size="sm">{advice}</Text>}
-      {disk.draining && <DrainProgress disks={[disk]} />}
+      <DrainProgress disks={[disk]} />
+      {inUse && node.draining && <Text size="sm">{t.drainedWithNode}</Text>}
       {inUse && !node.draining && (
         <Drain
           noun="Disk"
@@ -70,6 +71,7 @@ export function DiskDetails({ disk, node, inventory, open, leave }: PanelProps &
       {inUse ? (
         <Action
           label={t.showSteps}
+          variant={disk.condition === "drained" ? "filled" : "default"}
           needs="RemoveDisk"
           onClick={() => open((close) => <RetireDisk disk={disk} single={single} onClose={close} />)}
         >

@@ -24,6 +24,7 @@ async function saveObjects() {
   link.href = URL.createObjectURL(new Blob(lines, { type: "application/jsonl" }));
   link.download = "lost-objects.jsonl";
   link.click();
+  URL.revokeObjectURL(link.href);
 }
 
 /** The volumes that are beyond repair, which an operator can give up after listing their objects. */

@@ -24,12 +24,20 @@ export function NodeDetails(props: Props) {
   const joined = groups.filter((group) => group.members.includes(node.label)).length;
   const [used, total] = spaceOf(node.disks);
   const stores = node.role === "dataserver";
-  const advice = stores && t.advice[node.condition];
+  const advice = (stores || node.condition === "maintenance") && t.advice[node.condition];
   return (
     <>
       <Facts
         facts={[
-          [t.state, <ConditionBadge key="state" of={node} />],
+          [
+            t.state,
+            <Group key="state" gap="xs">
+              <ConditionBadge of={node} />
+              {node.condition === "maintenance" && node.state === "DOWN" && (
+                <ConditionBadge of={{ condition: "down" }} />
+              )}
+            </Group>,
+          ],
           !inventory.single && [t.role, node.role],
           !inventory.single && [t.location, node.location || t.noLocation],
           node.address !== "" && [t.address, node.address],
@@ -40,11 +48,11 @@ export function NodeDetails(props: Props) {
         ]}
       />
       {node.state !== "UP" && <Text size="sm">{advice || t.startNode}</Text>}
+      {node.draining && <DrainProgress disks={node.disks} />}
       {!inventory.single && (
         <>
           {stores && node.state === "DOWN" && <MarkLost {...props} />}
           {node.state !== "LOST" && <Maintenance {...props} />}
-          {node.draining && <DrainProgress disks={node.disks} />}
           {node.role !== "gateway" && <NodeDrain {...props} />}
           {node.role === "metaserver" && <Membership {...props} joined={joined} groups={groups.length} />}
           <Remove {...props} inUse={membersOn(node) + joined > 0} />

@@ -20,6 +20,8 @@ export const CONDITIONS = {
   healthy: { tone: "good", icon: Check, urgent: false },
   rebuilding: { tone: "warning", icon: RefreshCw, urgent: false },
   draining: { tone: "neutral", icon: ArrowUpFromLine, urgent: false },
+  drainBlocked: { tone: "warning", icon: ArrowUpFromLine, urgent: true },
+  drained: { tone: "neutral", icon: CircleDashed, urgent: true },
   maintenance: { tone: "neutral", icon: Wrench, urgent: false },
   slow: { tone: "warning", icon: Snail, urgent: true },
   nearlyFull: { tone: "warning", icon: TriangleAlert, urgent: false },
@@ -40,9 +42,10 @@ const NEARLY_FULL = 0.9;
 const FULL = 0.98;
 
 export function conditionOfNode(node: Schema["ListedNode"]): Condition {
+  if (node.state === "LOST") return "lost";
   if (node.maintenanceUntil) return "maintenance";
   if (node.state === "UP") return node.draining ? "draining" : "healthy";
-  return node.state === "LOST" ? "lost" : "down";
+  return "down";
 }
 
 export function conditionOfDisk(
@@ -50,13 +53,16 @@ export function conditionOfDisk(
   node: Schema["ListedNode"],
   fill: number,
   filling: boolean,
+  drain: Schema["ListedDrain"] | undefined,
 ): Condition {
   if (!disk.path) return "replaced";
   if (disk.placeholder) return "placeholder";
   if (disk.state === "FAILED") return "failed";
-  if (node.state !== "UP") return node.maintenanceUntil ? "maintenance" : "unreachable";
-  if (disk.state === "READ_ONLY") return fill > FULL ? "full" : "readOnly";
+  if (node.state !== "UP") return conditionOfNode(node) === "maintenance" ? "maintenance" : "unreachable";
+  if (drain?.state === "EMPTY") return "drained";
+  if (drain?.state === "BLOCKED") return "drainBlocked";
   if (disk.draining) return "draining";
+  if (disk.state === "READ_ONLY") return fill > FULL ? "full" : "readOnly";
   if (disk.slow) return "slow";
   if (filling) return "rebuilding";
   return fill > NEARLY_FULL ? "nearlyFull" : "healthy";

@@ -125,10 +125,7 @@ export function AddDisk({ single, onClose }: Closing & { single: boolean }) {
       <ol className="hardware-steps">
         <li>{t.mountEmpty}</li>
         <li>{single ? t.listDirectory : t.listDisk}</li>
-        <li>
-          {single ? t.restartServer : t.restartNode}
-          <Systemctl verb="restart" single={single} />
-        </li>
+        <li>{t.restartIfNeeded}</li>
         <li>{t.diskAppears}</li>
       </ol>
     </Dialog>
@@ -136,13 +133,16 @@ export function AddDisk({ single, onClose }: Closing & { single: boolean }) {
 }
 
 export function RetireDisk({ disk, single, onClose }: Closing & { disk: Disk; single: boolean }) {
+  const drained = disk.condition === "drained";
   return (
     <Dialog title={t.retireTitle(disk.path)} size="lg" onClose={onClose}>
-      <Alert color="yellow" icon={<CircleAlert />}>
-        {t.retireWarning}
-      </Alert>
+      {!drained && (
+        <Alert color="yellow" icon={<CircleAlert />}>
+          {t.retireWarning}
+        </Alert>
+      )}
       <ol className="hardware-steps">
-        <li>{t.retireCheck}</li>
+        {!drained && <li>{t.retireCheck}</li>}
         <li>
           {t.retireUnlist(settingOf(single))}
           <Systemctl verb="restart" single={single} />

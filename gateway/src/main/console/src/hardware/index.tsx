@@ -66,9 +66,9 @@ export default function Hardware() {
                 element={
                   <>
                     <Repair />
-                    <Rebalance />
                     <LostVolumes />
                     <Attention {...inventory} />
+                    <Rebalance {...inventory} />
                     <Floor {...inventory} />
                   </>
                 }

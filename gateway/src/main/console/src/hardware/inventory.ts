@@ -9,6 +9,8 @@ export type Disk = Schema["ListedDisk"] & {
   condition: Condition;
   /** The used share of its size. */
   fill: number;
+  /** The progress of its own drain, or of its node's. */
+  drain?: Schema["ListedDrain"];
 };
 
 export type Node = Schema["ListedNode"] & {
@@ -28,9 +30,15 @@ export const inNaturalOrder = new Intl.Collator("en", { numeric: true }).compare
 /** A single-node deployment is on the cluster map as one dataserver. */
 export const isSingle = (nodes: { role: string }[]) => nodes.length === 1 && nodes[0]?.role === "dataserver";
 
-function inventoryOf(nodes: Schema["ListedNode"][], disks: Schema["ListedDisk"][], filling: Set<string>): Inventory {
+function inventoryOf(
+  nodes: Schema["ListedNode"][],
+  disks: Schema["ListedDisk"][],
+  filling: Set<string>,
+  drains: Schema["ListedDrain"][],
+): Inventory {
   const single = isSingle(nodes);
   const byNode = Map.groupBy(disks, (disk) => disk.nodeId);
+  const drainOf = new Map(drains.map((drain) => [drain.diskId, drain]));
   const complete = (node: Schema["ListedNode"]): Node => ({
     ...node,
     label: single ? t.thisServer : node.name || node.nodeId,
@@ -40,7 +48,9 @@ function inventoryOf(nodes: Schema["ListedNode"][], disks: Schema["ListedDisk"][
         const fill = disk.totalBytes && disk.state !== "FAILED" ? 1 - disk.freeBytes / disk.totalBytes : 0;
         // A single-node deployment keeps its chunks in a subdirectory of the path that the operator mounts.
         const path = single ? disk.path.replace(/\/disk$/, "") : disk.path;
-        return { ...disk, path, fill, condition: conditionOfDisk(disk, node, fill, filling.has(disk.diskId)) };
+        const drain = disk.draining ? drainOf.get(disk.diskId) : undefined;
+        const condition = conditionOfDisk(disk, node, fill, filling.has(disk.diskId), drain);
+        return { ...disk, path, fill, drain, condition };
       })
       .sort((a, b) => Number(!a.path) - Number(!b.path) || inNaturalOrder(a.path, b.path)),
   });
@@ -52,12 +62,14 @@ export function useInventory() {
   const nodes = useAdmin("get", "/v1/nodes", {}, LIVE);
   const disks = useAdmin("get", "/v1/disks", {}, LIVE);
   const members = useAdmin("get", "/v1/repair", {}, LIVE).data?.members ?? [];
+  const enabled = disks.data?.items.some((disk) => disk.draining) ?? false;
+  const drains = useAdmin("get", "/v1/drains", {}, { ...LIVE, enabled }).data?.items ?? [];
   const filling = members.filter(({ state }) => state === "REBUILDING" || state === "CATCHING_UP");
   return {
     data:
       nodes.data &&
       disks.data &&
-      inventoryOf(nodes.data.items, disks.data.items, new Set(filling.map((member) => member.diskId))),
+      inventoryOf(nodes.data.items, disks.data.items, new Set(filling.map((member) => member.diskId)), drains),
     error: nodes.error ?? disks.error,
     refetch: () => Promise.all([nodes.refetch(), disks.refetch()]),
   };

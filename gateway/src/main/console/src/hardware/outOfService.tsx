@@ -1,26 +1,41 @@
-import { Checkbox, Text, TextInput } from "@mantine/core";
+import { Alert, Checkbox, Text, TextInput } from "@mantine/core";
+import { CircleCheck, TriangleAlert } from "lucide-react";
 import { useState } from "react";
-import { admin, useAdmin } from "../api/admin";
+import { admin } from "../api/admin";
 import { isRefusal } from "../api/http";
 import { bytes, count, exactTime, sentence } from "../language/format";
 import { AsCommand, shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { act, showDone } from "../ui/notices";
-import { type Disk, LIVE, type Node } from "./inventory";
+import { type Disk, type Node, sum } from "./inventory";
 import type { PanelProps } from "./Panel";
 import { Action } from "./parts";
 import { t } from "./texts";
 
 /** The rest of the drains of some disks, and their first obstacle. */
 export function DrainProgress({ disks }: { disks: Disk[] }) {
-  const all = useAdmin("get", "/v1/drains", {}, LIVE).data?.items ?? [];
-  const drains = all.filter((drain) => disks.some((disk) => disk.diskId === drain.diskId));
+  const drains = disks.flatMap((disk) => disk.drain ?? []);
   if (drains.length === 0) return null;
-  const members = drains.reduce((total, drain) => total + drain.volumes, 0);
-  const left = drains.reduce((total, drain) => total + drain.leftBytes, 0);
+  if (drains.every((drain) => drain.state === "EMPTY")) {
+    return (
+      <Alert color="green" icon={<CircleCheck />}>
+        {t.drainEmpty}
+      </Alert>
+    );
+  }
+  const members = sum(disks, (disk) => disk.drain?.volumes ?? 0);
+  const left = sum(disks, (disk) => disk.drain?.leftBytes ?? 0);
   const obstacle = drains.find((drain) => drain.obstacle)?.obstacle;
-  const progress = members > 0 ? t.drainLeft(count(members), bytes(left)) : t.drainEmpty;
-  return <Text size="sm">{obstacle ? t.drainBlocked(sentence(obstacle)) : progress}</Text>;
+  return (
+    <>
+      {members > 0 && <Text size="sm">{t.drainLeft(count(members), bytes(left))}</Text>}
+      {obstacle && (
+        <Alert color="yellow" icon={<TriangleAlert />} title={t.drainBlocked} className="wraps">
+          {sentence(obstacle)}
+        </Alert>
+      )}
+    </>
+  );
 }
 
 interface DrainProps extends Pick<PanelProps, "open"> {
@@ -48,6 +63,7 @@ export function Drain({ name, draining, effect, noun, argument, drain, undrain, 
         onSubmit={() => drain(true)}
       >
         <Text size="sm">{sentence(reason)}</Text>
+        <Text size="sm">{t.drainAnywayText}</Text>
       </FormDialog>
     ));
   const begin = async () => {
@@ -91,7 +107,7 @@ export function Maintenance({ node, open }: PanelProps & { node: Node }) {
         needs="MaintainNode"
         onClick={() => open((close) => <MaintenanceDialog node={node} onClose={close} />)}
       >
-        {t.maintainEffect}
+        {node.maintenanceUntil ? t.extendEffect : t.maintainEffect}
       </Action>
     </>
   );
@@ -103,14 +119,15 @@ function MaintenanceDialog({ node, onClose }: { node: Node; onClose: () => void 
   return (
     <FormDialog
       title={t.maintainTitle(node.label)}
-      submit={t.maintain}
+      submit={node.maintenanceUntil ? t.extendMaintenance : t.maintain}
       disabled={!duration}
       onClose={onClose}
-      command={shell("coffer admin node maintain", node.label, "--for", duration, ...(force ? ["--force"] : []))}
+      command={shell("coffer admin node maintain", node.label, "--for", duration, force && "--force")}
       onSubmit={() =>
         admin.POST("/v1/nodes/{node}/maintain", { params: { path: { node: node.nodeId } }, body: { duration, force } })
       }
     >
+      <Text size="sm">{t.maintainText}</Text>
       <TextInput
         label={t.maintainFor}
         description={t.maintainForHint}

@@ -1,14 +1,15 @@
-import { Button, NativeSelect, Text, TextInput } from "@mantine/core";
+import { Alert, Button, Group, NativeSelect, Progress, Text, TextInput } from "@mantine/core";
+import { TriangleAlert } from "lucide-react";
 import { useState } from "react";
 import { admin, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
-import { bytes, sentence } from "../language/format";
+import { bytes, percent, sentence } from "../language/format";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
 import { type Column, DataTable } from "../ui/DataTable";
 import { FormDialog, useDialog } from "../ui/Dialog";
 import { Section } from "../ui/Page";
-import { Name, State } from "../ui/values";
+import { Name, State, Time } from "../ui/values";
 import { t } from "./texts";
 
 type Conversion = Schema["ListedConversion"];
@@ -16,23 +17,31 @@ type Conversion = Schema["ListedConversion"];
 const REFRESH_MILLIS = 5000;
 
 function ConversionState({ conversion }: { conversion: Conversion }) {
-  if (conversion.state === "DONE") {
-    return <State tone="good">{t.converted}</State>;
-  }
-  return conversion.problem ? (
-    <span title={sentence(conversion.problem)}>
-      <State tone="warning">{t.blocked}</State>
-    </span>
-  ) : (
-    <State tone="neutral">{t.checkedOf(bytes(conversion.scannedBytes), bytes(conversion.totalBytes))}</State>
+  if (conversion.state === "DONE") return <State tone="good">{t.converted}</State>;
+  if (conversion.problem) return <State tone="warning">{t.blocked}</State>;
+  const { scannedBytes, totalBytes } = conversion;
+  // The bucket may have shrunk since its objects were checked.
+  const share = Math.min(scannedBytes / Math.max(totalBytes, 1), 1);
+  return (
+    <Group gap="xs" wrap="nowrap" title={t.checkedOf(bytes(scannedBytes), bytes(totalBytes))}>
+      <Progress value={100 * share} w={60} aria-label={conversion.bucket} />
+      {percent(share)}
+    </Group>
   );
 }
 
 const COLUMNS: Column<Conversion>[] = [
   { title: t.bucket, cell: (conversion) => <Name>{conversion.bucket}</Name> },
-  { title: t.policy, wideOnly: true, cell: (conversion) => conversion.policy },
-  { title: t.rewritten, alignRight: true, wideOnly: true, cell: (conversion) => bytes(conversion.rewrittenBytes) },
-  { title: t.state, cell: (conversion) => <ConversionState conversion={conversion} /> },
+  { title: t.policy, wideOnly: true, cell: (conversion) => <Name>{conversion.policy}</Name> },
+  { title: t.begun, width: 150, wideOnly: true, cell: (conversion) => <Time at={conversion.begun} /> },
+  {
+    title: t.rewritten,
+    width: 140,
+    alignRight: true,
+    wideOnly: true,
+    cell: (conversion) => bytes(conversion.rewrittenBytes),
+  },
+  { title: t.state, width: 144, cell: (conversion) => <ConversionState conversion={conversion} /> },
 ];
 
 /** The buckets whose policy was changed. */
@@ -40,6 +49,7 @@ export function Conversions({ policies }: { policies: string[] }) {
   const { may } = useSession();
   const [dialog, open] = useDialog();
   const conversions = useAdmin("get", "/v1/protection/conversions", {}, { refetchInterval: REFRESH_MILLIS });
+  const blocked = conversions.data?.items.filter(({ state }) => state === "BLOCKED") ?? [];
   const convert = () => open((close) => <ConvertBucket policies={policies} onClose={close} />);
   return (
     <Section
@@ -53,12 +63,27 @@ export function Conversions({ policies }: { policies: string[] }) {
         )
       }
     >
+      {[...Map.groupBy(blocked, ({ problem }) => problem)].map(([problem, all]) => (
+        <Alert
+          key={problem}
+          color="yellow"
+          icon={<TriangleAlert />}
+          title={t.blockedBuckets(all.map(({ bucket }) => bucket).join(", "))}
+          className="wraps"
+        >
+          {sentence(problem)}
+        </Alert>
+      ))}
       <DataTable
         label={t.conversions}
         rows={rowsOf(conversions, (answer) => answer.items)}
         rowKey={(conversion) => conversion.bucket}
         columns={COLUMNS}
-        empty={<Text size="sm">{t.noConversions}</Text>}
+        empty={
+          <Text size="sm" c="dimmed" px="md" py="sm">
+            {t.noConversions}
+          </Text>
+        }
       />
       {dialog}
     </Section>
@@ -67,16 +92,16 @@ export function Conversions({ policies }: { policies: string[] }) {
 
 function ConvertBucket({ policies, onClose }: { policies: string[]; onClose: () => void }) {
   const [bucket, setBucket] = useState("");
-  const [policy, setPolicy] = useState(policies[0] ?? "");
+  const [policy, setPolicy] = useState("");
   return (
     <FormDialog
       title={t.convertBucket}
       submit={t.convert}
       onClose={onClose}
-      command={shell("coffer admin protection convert", bucket || "BUCKET", policy)}
+      command={shell("coffer admin protection convert", bucket || "BUCKET", policy || "POLICY")}
       onSubmit={() => admin.POST("/v1/buckets/{bucket}/convert", { params: { path: { bucket } }, body: { policy } })}
     >
-      <Text size="sm">{t.conversionsText}</Text>
+      <Text size="sm">{t.convertText}</Text>
       <TextInput
         label={t.bucket}
         required
@@ -85,8 +110,9 @@ function ConvertBucket({ policies, onClose }: { policies: string[]; onClose: () 
         onChange={(event) => setBucket(event.target.value)}
       />
       <NativeSelect
-        label={t.policy}
-        data={policies}
+        label={t.newPolicy}
+        required
+        data={["", ...policies]}
         value={policy}
         onChange={(event) => setPolicy(event.target.value)}
       />

@@ -1,4 +1,5 @@
 import { NativeSelect, SegmentedControl, SimpleGrid, Stack, TextInput } from "@mantine/core";
+import { useAdmin } from "../api/admin";
 import { type Definition, isPerSite, parseScheme, type Scheme, schemeName } from "./definition";
 import { t } from "./texts";
 
@@ -7,12 +8,23 @@ const range = (first: number, last: number) => Array.from({ length: last - first
 const COPIES = range(1, 5);
 const DATA_CHUNKS = range(2, 20);
 const PARITY_CHUNKS = range(1, 6);
-const EXAMPLES: Record<string, string> = { copies: "replica-3", code: "ec-4+2", sites: "uk:3,us:2:async" };
+const EXAMPLES: Record<string, string> = { copies: "replica-3", code: "ec-4+2" };
+
+/** Stands for an emptied field, because an empty scheme means the default one. */
+const UNTYPED = ":";
+
+/** Two copies in each site of this cluster, if it has several. */
+function useExampleOfSites(): string {
+  const nodes = useAdmin("get", "/v1/nodes").data?.items ?? [];
+  const sites = new Set(nodes.flatMap(({ role, location }) => (role === "dataserver" && location.split("/")[0]) || []));
+  return sites.size > 1 ? [...sites].map((site) => `${site}:2`).join() : "uk:3,us:2:async";
+}
 
 export function DefinitionFields({ value, onChange }: { value: Definition; onChange: (value: Definition) => void }) {
   const scheme = parseScheme(value.large);
   const change = (changes: Partial<Definition>) => onChange({ ...value, ...changes });
   const changeScheme = (changes: Partial<Scheme>) => change({ large: schemeName({ ...scheme, ...changes }) });
+  const ofSites = useExampleOfSites();
   const automatic = { value: "", label: t.automatic };
   return (
     <Stack gap="sm">
@@ -24,7 +36,7 @@ export function DefinitionFields({ value, onChange }: { value: Definition; onCha
           { value: "sites", label: t.perSite },
         ]}
         value={isPerSite(value.large) ? "sites" : scheme.coded ? "code" : "copies"}
-        onChange={(kind) => change({ large: EXAMPLES[kind] ?? "" })}
+        onChange={(kind) => change({ large: EXAMPLES[kind] ?? ofSites })}
       />
       <SimpleGrid cols={2} spacing="sm">
         {isPerSite(value.large) ? (
@@ -32,8 +44,8 @@ export function DefinitionFields({ value, onChange }: { value: Definition; onCha
             label={t.siteSchemes}
             description={t.siteSchemesHint}
             style={{ gridColumn: "span 2" }}
-            value={value.large}
-            onChange={({ target }) => change({ large: target.value || ":" })}
+            value={value.large === UNTYPED ? "" : value.large}
+            onChange={({ target }) => change({ large: target.value || UNTYPED })}
           />
         ) : scheme.coded ? (
           <>

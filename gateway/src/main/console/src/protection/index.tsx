@@ -36,13 +36,20 @@ function PolicyState({ policy }: { policy: Policy }) {
   return policy.volumes > 0 ? <State tone="good">{t.ready}</State> : <State tone="neutral">{t.noVolumes}</State>;
 }
 
+/** A scheme with several sites gets a line for each. */
+function Terms({ children }: { children: string }) {
+  return <div style={{ whiteSpace: "pre-line" }}>{children.replaceAll(",", ",\n")}</div>;
+}
+
 const COLUMNS: Column<Policy>[] = [
   { title: common.name, cell: (policy) => <Name>{policy.name}</Name> },
-  { title: t.largeObjects, width: 130, wideOnly: true, cell: (policy) => policy.large },
+  { title: t.largeObjects, wideOnly: true, cell: (policy) => <Terms>{policy.large}</Terms> },
   {
     title: t.smallObjects,
     wideOnly: true,
-    cell: (policy) => (policy.small === policy.large ? policy.small : t.below(policy.small, policy.smallBelow)),
+    cell: (policy) => (
+      <Terms>{policy.small === policy.large ? policy.small : t.below(policy.small, policy.smallBelow)}</Terms>
+    ),
   },
   {
     title: t.across,

@@ -10,6 +10,11 @@ export const de: typeof en = {
   noConversions: "Kein Bucket wurde umgestellt.",
   convertBucket: "Bucket umstellen",
   convert: "Umstellen",
+  convertText:
+    "Alle seine Objekte werden im Hintergrund neu geschrieben und bleiben lesbar. Zeitangaben, ETags, Versionen und Sperren ändern sich nicht.",
+  newPolicy: "Neue Richtlinie",
+  begun: "Begonnen",
+  blockedBuckets: (buckets) => `Blockiert: ${buckets}`,
   bucket: "Bucket",
   rewritten: "Neu geschrieben",
   converted: "Fertig",
@@ -52,10 +57,10 @@ export const de: typeof en = {
   siteSchemesHint:
     "Zum Beispiel uk:3,us:2 oder dc1:ec-6+2,dc2:ec-6+2. Mit :async warten Schreibvorgänge nicht auf einen Standort.",
   withoutSite: "Fällt ein Standort aus, bleibt an den anderen…",
-  lostSite: "Ausgefallener Standort",
-  metadataMajority: "Mehrheit der Metadaten",
-  majorityKept: "Bleibt",
-  majorityLost: "Verloren",
+  lostSite: "Standort",
+  metadataMajority: "Metadaten",
+  majorityKept: "Mehrheit",
+  majorityLost: "Keine Mehrheit",
   extents: {
     ALL: "Alle Objekte",
     ALL_BUT_BACKLOG: "Alle außer dem Rückstand",

@@ -2,7 +2,11 @@ package io.coffer.it.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.INSTANT;
 
+import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.ClusterProcesses;
@@ -12,17 +16,25 @@ import io.coffer.it.store.Store;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** An operator uses the console of a cluster behind nginx, under a path. */
 @OwnCluster
 @Tag(Suite.CONSOLE)
 class ProxiedClusterIT {
+    /** Too large to be kept in the metadata. */
+    private static final int OBJECT_BYTES = 200_000;
+
     @AutoClose
     private static final Chromium CHROMIUM = new Chromium();
 
@@ -30,7 +42,7 @@ class ProxiedClusterIT {
     private Path temp;
 
     @Test
-    void signsInReloadsADeepPageDrainsANodeAndReplacesADisk() throws Exception {
+    void signsInReloadsADeepPageAndLooksAfterNodesDisksAndVolumes() throws Exception {
         try (ClusterProcesses cluster = ClusterProcesses.start(temp.resolve("cluster"), 1, 3, 1);
                 Store store = cluster.client();
                 Nginx nginx = new Nginx(temp.resolve("nginx"), List.of(cluster.admin(0)), "");
@@ -48,13 +60,21 @@ class ProxiedClusterIT {
             console.assertAccessible();
 
             drainAndUndrain(console, store);
+            maintain(console, store);
             createAndWithdrawAToken(console, store);
             console.link("Metadata groups").click();
             assertThat(console.row("System")).containsText("metaserver-1");
             console.assertAccessible();
 
+            drainADisk(console, store);
+            steerRebalancing(console, store);
             replaceTheOnlyDisk(console, cluster, store);
             assertThat(cluster.adminStatus(0).get("redundancy").asString()).isEqualTo("WHOLE");
+            objects.checkAll();
+
+            planForSites(console);
+            String fragile = convertToOneCopy(console, store);
+            giveUpLostVolumes(console, cluster, store, fragile);
             objects.checkAll();
 
             console.go("/system/certificates");
@@ -71,23 +91,170 @@ class ProxiedClusterIT {
         assertThat(console.page().getByText("needs 3 disks; there are 2")).isVisible();
         assertThat(draining(store)).isEmpty();
         console.button("Force the drain").click();
-        assertThat(console.button("End the drain")).isVisible();
+        assertThat(console.button("Cancel the drain")).isVisible();
         assertThat(draining(store)).containsExactly("dataserver-2");
         console.assertAccessible();
-        console.button("End the drain").click();
+        console.button("Cancel the drain").click();
         assertThat(console.button("Drain")).isVisible();
         assertThat(draining(store)).isEmpty();
         console.button("Close").click();
     }
 
     private static List<String> draining(Store store) {
-        return JsonMapper.shared()
-                .readTree(store.admin("GET", "/v1/nodes").send().text())
-                .get("items")
-                .valueStream()
+        return items(store, "nodes")
                 .filter(node -> node.get("draining").asBoolean())
                 .map(node -> node.get("name").asString())
                 .toList();
+    }
+
+    private static void maintain(Console console, Store store) {
+        console.link("metaserver-1").click();
+        console.button("Begin maintenance").click();
+        console.field("Duration").press("Enter");
+        assertThat(console.text("without metaserver-1")).isVisible();
+        console.assertAccessible();
+        console.button("Cancel").click();
+        console.button("Close").click();
+
+        console.link("dataserver-2").click();
+        console.button("Begin maintenance").click();
+        console.field("Duration").press("Enter");
+        console.button("Change the end").click();
+        console.field("Duration").fill("3d");
+        console.field("Duration").press("Enter");
+        assertThat(console.field("Duration")).isHidden();
+        assertThat(endsOfMaintenance(store))
+                .singleElement(INSTANT)
+                .isAfter(Instant.now().plus(Duration.ofDays(2)));
+        assertThat(console.row("dataserver-2")).containsText("In maintenance");
+        console.assertAccessible();
+        console.button("End the maintenance").click();
+        assertThat(console.button("Begin maintenance")).isVisible();
+        assertThat(endsOfMaintenance(store)).isEmpty();
+        console.button("Close").click();
+    }
+
+    private static List<Instant> endsOfMaintenance(Store store) {
+        return items(store, "nodes")
+                .map(node -> node.get("maintenanceUntil").asString())
+                .filter(end -> !end.isEmpty())
+                .map(Instant::parse)
+                .toList();
+    }
+
+    private static void drainADisk(Console console, Store store) {
+        String disk =
+                items(store, "disks").findFirst().orElseThrow().get("diskId").asString();
+        console.go("/hardware?disk=" + disk).button("Drain").click();
+        assertThat(console.text("needs 3 disks; there are 2")).isVisible();
+        console.assertAccessible();
+        console.button("Force the drain").click();
+        assertThat(console.text("The drain is blocked")).isVisible();
+        assertThat(console.page().getByLabel("Needs attention")).containsText("Drain blocked");
+        assertThat(items(store, "drains").map(drain -> drain.get("diskId").asString()))
+                .containsExactly(disk);
+        console.assertAccessible();
+        console.button("Cancel the drain").click();
+        assertThat(console.button("Drain")).isVisible();
+        assertThat(items(store, "drains")).isEmpty();
+        console.button("Close").click();
+    }
+
+    private static void steerRebalancing(Console console, Store store) {
+        console.button("Pause rebalancing").click();
+        assertThat(console.text("Rebalancing is paused")).isVisible();
+        assertThat(get(store, "rebalance").get("state").asString()).isEqualTo("PAUSED");
+        console.button("Show the plan").click();
+        assertThat(console.row("dataserver-3")).containsText("%");
+        console.find(AriaRole.RADIO, "Space").check();
+        console.assertAccessible();
+        console.button("Save").click();
+        console.button("Resume rebalancing").click();
+        assertThat(console.text("The disks are evenly filled")).isVisible();
+        assertThat(get(store, "rebalance").get("prefer").asString()).isEqualTo("space");
+    }
+
+    private static void planForSites(Console console) {
+        console.link("Protection").click();
+        console.text("Per site").click();
+        console.field("Scheme of each site").fill("");
+        console.field("Scheme of each site").pressSequentially("UK2US1");
+        assertThat(console.text("uk:2,us:1: no dataserver is in site 'uk'")).isVisible();
+        console.assertAccessible();
+    }
+
+    /** Returns the bucket. */
+    private static String convertToOneCopy(Console console, Store store) {
+        String bucket = store.newBucket();
+        KnownObjects objects = new KnownObjects(store, bucket);
+        objects.put("old", OBJECT_BYTES);
+        console.text("Copies").click();
+        console.field("Number of copies").selectOption("1");
+        console.button("Save as a policy").click();
+        console.field("Name").fill("fragile");
+        console.button("Create").click();
+        assertThat(console.row("fragile")).containsText("Ready");
+
+        console.button("Convert a bucket").click();
+        console.field("Bucket").fill(bucket);
+        console.field("New policy").selectOption("fragile");
+        console.assertAccessible();
+        console.button("Convert").click();
+        assertThat(console.row(bucket)).containsText("Done");
+        assertThat(items(store, "protection/conversions")
+                        .map(one -> one.get("rewrittenBytes").asLong()))
+                .containsExactly((long) OBJECT_BYTES);
+        console.assertAccessible();
+        objects.checkAll();
+        return bucket;
+    }
+
+    private void giveUpLostVolumes(Console console, ClusterProcesses cluster, Store store, String bucket)
+            throws IOException, InterruptedException {
+        // New objects take turns among the volumes, so that every disk gets some.
+        KnownObjects objects = new KnownObjects(store, bucket);
+        IntStream.range(0, 24).forEach(number -> objects.put("new-" + number, OBJECT_BYTES));
+        JsonNode disk = items(store, "disks").findFirst().orElseThrow();
+        loseAndOpenReplacement(console, cluster, disk, "This may be the last copy of some data");
+        console.page().getByLabel("to confirm").fill(disk.get("path").asString());
+        console.button("Declare the old disk lost").click();
+        assertThat(console.button("Give up")).isDisabled();
+        cluster.restart(disk.get("node").asString());
+
+        Download list = console.page().waitForDownload(console.button("Save the list of objects")::click);
+        List<JsonNode> lost = Files.readAllLines(list.path()).stream()
+                .map(line -> JsonMapper.shared().readTree(line).get("object"))
+                .toList();
+        assertThat(lost).isNotEmpty();
+        for (String volume : lost.stream()
+                .map(one -> one.get("volumeId").asString())
+                .distinct()
+                .toList()) {
+            Locator line = console.page()
+                    .locator(
+                            ".hardware-action",
+                            new Page.LocatorOptions().setHasText("Objects in volume " + volume + ":"));
+            assertThat(line).isVisible();
+            console.assertAccessible();
+            line.getByRole(AriaRole.BUTTON).click();
+            console.page().getByLabel("to confirm").fill(volume);
+            console.assertAccessible();
+            console.button("Give up").click();
+            assertThat(line).isHidden();
+        }
+        assertThat(console.text("Redundancy is back")).isVisible();
+        String key = lost.getFirst().get("key").asString();
+        assertThat(store.request("GET", "/" + bucket + "/" + key).send().status())
+                .isEqualTo(410);
+    }
+
+    private static JsonNode get(Store store, String path) {
+        return JsonMapper.shared()
+                .readTree(store.admin("GET", "/v1/" + path).send().text());
+    }
+
+    private static Stream<JsonNode> items(Store store, String path) {
+        return get(store, path).get("items").valueStream();
     }
 
     private static void createAndWithdrawAToken(Console console, Store store) {
@@ -111,30 +278,32 @@ class ProxiedClusterIT {
     /** A dataserver does not run without a disk, so it is started after the declaration. */
     private void replaceTheOnlyDisk(Console console, ClusterProcesses cluster, Store store)
             throws IOException, InterruptedException {
-        var disk = JsonMapper.shared()
-                .readTree(store.admin("GET", "/v1/disks").send().text())
-                .get("items")
-                .get(0);
-        String node = disk.get("node").asString();
-        Path path = Path.of(disk.get("path").asString());
-        cluster.kill(node);
-        Files.move(path, temp.resolve("dead"));
-        Files.createDirectory(path);
-
-        console.link("Disks").click();
-        console.link("What to do").click();
-        console.button("Mark as lost").click();
-        assertThat(console.text("No data are lost")).isVisible();
-        console.button("Mark as lost").click();
-        console.page().getByTitle(node + ": Lost").click();
-        console.page().locator("[role=dialog] a").first().click();
-        console.button("Replace").click();
+        JsonNode disk = items(store, "disks").findFirst().orElseThrow();
+        loseAndOpenReplacement(console, cluster, disk, "No data are lost");
         console.button("Declare the old disk lost").click();
         assertThat(console.text("The old disk was declared lost")).isVisible();
-        cluster.restart(node);
+        cluster.restart(disk.get("node").asString());
 
         assertThat(console.text("Redundancy is back")).isVisible();
         assertThat(console.text("Needs attention")).isHidden();
         console.assertAccessible();
+    }
+
+    private void loseAndOpenReplacement(Console console, ClusterProcesses cluster, JsonNode disk, String effect)
+            throws IOException, InterruptedException {
+        String node = disk.get("node").asString();
+        Path path = Path.of(disk.get("path").asString());
+        cluster.kill(node);
+        Files.move(path, temp.resolve(disk.get("diskId").asString()));
+        Files.createDirectory(path);
+
+        console.link("Hardware").click();
+        console.link("What to do").click();
+        console.button("Mark as lost").click();
+        assertThat(console.text(effect)).isVisible();
+        console.button("Mark as lost").click();
+        console.page().getByTitle(node + ": Lost").click();
+        console.page().locator("[role=dialog] a").first().click();
+        console.button("Replace").click();
     }
 }
