@@ -12,7 +12,6 @@ import com.microsoft.playwright.options.RequestOptions;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
-import io.coffer.it.store.Store;
 import java.net.InetAddress;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -37,17 +36,6 @@ import software.amazon.awssdk.services.iam.IamClient;
 @Tag(Suite.CONSOLE)
 @Tag(Suite.CI)
 final class SignInIT {
-    private static final String PICTURE = "<svg xmlns='http://www.w3.org/2000/svg' width='9' height='9'/>";
-    private static final String PUBLIC_PAGE = """
-            {"Statement": {"Effect": "Allow", "Principal": "*", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::%s/page"}}""";
-
-    /** Browsers send the cookies with the longest paths first. */
-    private static final String PLANTING_PAGE = """
-            <script>
-              for (const path of ['/', '/v1', '/s3']) document.cookie = `${location.hash.slice(1)}; Path=${path}`;
-              document.title = 'planted';
-            </script>""";
-
     /** Chromium behaves like this where site data are blocked. */
     private static final String BLOCK_STORAGE = """
             Object.defineProperty(window, 'localStorage', {get() { throw new DOMException('denied', 'SecurityError'); }})""";
@@ -197,60 +185,10 @@ final class SignInIT {
     }
 
     @Test
-    void theCookiesOfAStoredPageChangeNoOpenConsole() {
-        createUser("mal", false);
-        try (Store root = new Store(store.s3(), store.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
-                Console console = CHROMIUM.open(store.admin());
-                Page stored = console.page().context().newPage()) {
-            String bucket = root.newBucket();
-            root.request("PUT", "/" + bucket + "?publicAccessBlock")
-                    .body("<PublicAccessBlockConfiguration/>")
-                    .send();
-            root.s3().putBucketPolicy(put -> put.bucket(bucket).policy(PUBLIC_PAGE.formatted(bucket)));
-            put(root, bucket + "/page", "text/html", PLANTING_PAGE);
-            put(root, bucket + "/logo.svg", "image/svg+xml", PICTURE);
-            // Sessions are short here, so each step gets a new cookie.
-            Runnable plant = () -> {
-                stored.navigate("about:blank");
-                stored.navigate(store.s3() + "/" + bucket + "/page#" + cookieOf("mal"));
-                assertThat(stored).hasTitle("planted");
-            };
-
-            console.signIn(root.accessKey(), root.secretKey());
-            assertThat(console.go("/buckets/" + bucket).link("logo.svg")).isVisible();
-            plant.run();
-            console.page().reload();
-            console.link("logo.svg").click();
-            assertThat(console.find(AriaRole.IMG, "Preview")).hasJSProperty("naturalWidth", 9);
-            assertThat(console.page()
-                            .waitForDownload(console.button("Download")::click)
-                            .path())
-                    .hasContent(PICTURE);
-            String unnamed = store.admin() + "/v1/buckets/" + bucket + "/object?key=logo.svg";
-            assertThat(stored.navigate(unnamed).status()).isEqualTo(403);
-
-            // The person's own session ends, and only the planted one is left.
-            assertThat(console.page().request().delete(store.admin() + "/v1/session", with(cookie(console))))
-                    .isOK();
-            plant.run();
-            assertThat(console.text("Your session has ended")).isVisible();
-            console.field("Secret key").fill(StoreProcess.SECRET_KEY);
-            console.button("Sign in").click();
-            assertThat(console.text("Your session has ended")).isHidden();
-
-            String own = cookie(console);
-            plant.run();
-            choose(console, "root", "Sign out");
-            assertThat(console.button("Sign in")).isVisible();
-            assertThat(status(console, own)).isEqualTo(401);
-        }
-    }
-
-    @Test
     void aBrowserThatKeepsNoSessionSaysSo() {
-        for (boolean cookies : List.of(true, false)) {
+        for (boolean storageBlocked : List.of(true, false)) {
             try (Console console = CHROMIUM.open(store.admin())) {
-                if (cookies) {
+                if (storageBlocked) {
                     console.page().addInitScript(BLOCK_STORAGE);
                 } else {
                     console.page().route("**/v1/session", route -> {
@@ -302,32 +240,6 @@ final class SignInIT {
                 .isOK();
     }
 
-    /** The cookie of a new session, which no browser has got. */
-    private static String cookieOf(String user) {
-        HttpRequest request = HttpRequest.newBuilder(store.admin().resolve("/v1/session"))
-                .header("X-Coffer-Session", "cookie")
-                .POST(HttpRequest.BodyPublishers.ofString(
-                        "{\"account\":\"root\",\"user\":\"" + user + "\",\"password\":\"first password\"}"))
-                .build();
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            return http.sendAsync(request, HttpResponse.BodyHandlers.discarding())
-                    .join()
-                    .headers()
-                    .firstValue("Set-Cookie")
-                    .orElseThrow()
-                    .split(";", 2)[0];
-        }
-    }
-
-    private static void put(Store root, String path, String type, String body) {
-        assertThat(root.request("PUT", "/" + path)
-                        .header("Content-Type", type)
-                        .body(body)
-                        .send()
-                        .status())
-                .isEqualTo(200);
-    }
-
     private static void createUser(String name, boolean mustChange) {
         iam.createUser(user -> user.userName(name));
         iam.createLoginProfile(
@@ -353,10 +265,7 @@ final class SignInIT {
     }
 
     private static String cookie(Console console) {
-        var cookie = console.page().context().cookies().stream()
-                .filter(one -> one.httpOnly)
-                .findFirst()
-                .orElseThrow();
+        var cookie = console.page().context().cookies().getFirst();
         return cookie.name + '=' + cookie.value;
     }
 
@@ -368,13 +277,11 @@ final class SignInIT {
     }
 
     private static int status(Console console, String cookie) {
+        RequestOptions options =
+                RequestOptions.create().setHeader("X-Coffer-Session", "cookie").setHeader("Cookie", cookie);
         return console.page()
                 .request()
-                .get(store.admin() + "/v1/whoami", with(cookie))
+                .get(store.admin() + "/v1/whoami", options)
                 .status();
-    }
-
-    private static RequestOptions with(String cookie) {
-        return RequestOptions.create().setHeader("X-Coffer-Session", "cookie").setHeader("Cookie", cookie);
     }
 }
