@@ -144,6 +144,18 @@ class PackingTest extends RewriteFixture {
     }
 
     @Test
+    void objectsNearTheLimitArePackedAsTheyArrive() throws Exception {
+        for (int count : List.of(1, 2, 6, 11)) {
+            for (int i = 0; i < count; i++) {
+                String key = "larger-" + objects.size();
+                objects.put(key, put(bucket, key, 200 << 10));
+            }
+            packLater();
+            assertThat(allSlices()).allMatch(slice -> slice.packing() != null);
+        }
+    }
+
+    @Test
     void anIdleBucketIsNotWalkedAgain() throws Exception {
         putSmall(50);
         packLater();
