@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -211,10 +212,12 @@ class ProxiedClusterIT {
 
     private void giveUpLostVolumes(Console console, ClusterProcesses cluster, Store store, String bucket)
             throws IOException, InterruptedException {
-        // New objects take turns among the volumes, so that every disk gets some.
+        // New objects spread over the volumes, so the disk with the most volumes gets some.
         KnownObjects objects = new KnownObjects(store, bucket);
         IntStream.range(0, 24).forEach(number -> objects.put("new-" + number, OBJECT_BYTES));
-        JsonNode disk = items(store, "disks").findFirst().orElseThrow();
+        JsonNode disk = items(store, "disks")
+                .max(Comparator.comparingInt(one -> one.get("volumes").asInt()))
+                .orElseThrow();
         loseAndOpenReplacement(console, cluster, disk, "This may be the last copy of some data");
         console.page().getByLabel("to confirm").fill(disk.get("path").asString());
         console.button("Declare the old disk lost").click();
