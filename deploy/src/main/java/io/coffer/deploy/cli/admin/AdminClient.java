@@ -125,7 +125,8 @@ public final class AdminClient implements AutoCloseable {
         for (String segment : segments) {
             // The path of a disk, for instance.
             if (segment.contains("/")) {
-                throw new AdminFailure("'" + segment + "' is no id: 'list' shows them");
+                throw new AdminFailure("'" + segment
+                        + "' is not a name or an id, because it contains a slash; the 'list' command shows them");
             }
             path.add(segment);
         }

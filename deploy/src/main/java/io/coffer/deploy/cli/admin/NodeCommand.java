@@ -11,7 +11,16 @@ import tools.jackson.databind.JsonNode;
 final class NodeCommand {
     private static final String FORCE_DRAIN = "Begin even if the other disks cannot take all data.";
 
+    private static final String ID_OR_PATH = "The disk's id, its path, or NODE:PATH.";
+
     private NodeCommand() {}
+
+    private static int drainHasBegun(AdminCommand admin) {
+        if (!admin.printsJson()) {
+            admin.print("The drain has begun. 'coffer admin disk drains' shows its progress.");
+        }
+        return 0;
+    }
 
     @Command(
             name = "node",
@@ -34,10 +43,14 @@ final class NodeCommand {
                 @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
                 @Option(names = "--force", description = FORCE_DRAIN) boolean force)
                 throws AdminFailure {
-            return tellForced(force, "POST", "nodes", node, "drain");
+            tellForced(force, "POST", "nodes", node, "drain");
+            return drainHasBegun(admin);
         }
 
-        @Command(name = "undrain", description = "Return a drained node to service.", mixinStandardHelpOptions = true)
+        @Command(
+                name = "undrain",
+                description = "Cancel a drain, and return the node to service.",
+                mixinStandardHelpOptions = true)
         int undrain(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
                 throws AdminFailure {
             return tell("POST", "nodes", node, "undrain");
@@ -53,7 +66,7 @@ final class NodeCommand {
                                 names = "--for",
                                 required = true,
                                 paramLabel = "DURATION",
-                                description = "How long from now, such as 2h; at most 7d.")
+                                description = "How long from now, such as 90m or 2h; at most 7d.")
                         String duration,
                 @Option(names = "--force", description = "Proceed even if requests would fail without the node.")
                         boolean force)
@@ -148,10 +161,11 @@ final class NodeCommand {
                 description = "Move a disk's data to other disks, and place no new data on it.",
                 mixinStandardHelpOptions = true)
         int drain(
-                @Parameters(paramLabel = "DISK", description = "The disk's id.") String disk,
+                @Parameters(paramLabel = "DISK", description = ID_OR_PATH) String disk,
                 @Option(names = "--force", description = FORCE_DRAIN) boolean force)
                 throws AdminFailure {
-            return tellForced(force, "POST", "disks", disk, "drain");
+            tellForced(force, "POST", "disks", idOf(disk), "drain");
+            return drainHasBegun(admin);
         }
 
         @Command(
@@ -166,8 +180,8 @@ final class NodeCommand {
                 name = "undrain",
                 description = "Cancel a drain, and return the disk to service.",
                 mixinStandardHelpOptions = true)
-        int undrain(@Parameters(paramLabel = "DISK", description = "The disk's id.") String disk) throws AdminFailure {
-            return tell("POST", "disks", disk, "undrain");
+        int undrain(@Parameters(paramLabel = "DISK", description = ID_OR_PATH) String disk) throws AdminFailure {
+            return tell("POST", "disks", idOf(disk), "undrain");
         }
 
         @Command(
@@ -202,8 +216,39 @@ final class NodeCommand {
                 name = "remove",
                 description = "Remove a drained or permanently lost disk that no volume uses any more.",
                 mixinStandardHelpOptions = true)
-        int remove(@Parameters(paramLabel = "DISK") String disk) throws AdminFailure {
-            return tell("DELETE", "disks", disk);
+        int remove(@Parameters(paramLabel = "DISK", description = ID_OR_PATH) String disk) throws AdminFailure {
+            return tell("DELETE", "disks", idOf(disk));
+        }
+
+        /** Not for {@code replace} and {@code adopt}: their disks have left their paths, which other disks may have now. */
+        private String idOf(String disk) throws AdminFailure {
+            if (!disk.contains("/")) {
+                return disk;
+            }
+            List<JsonNode> found;
+            try (AdminClient client = admin.client()) {
+                found = client.list(Map.of(), "disks")
+                        .valueStream()
+                        .filter(listed -> isAt(listed, disk))
+                        .toList();
+            }
+            if (found.isEmpty()) {
+                throw new AdminFailure(
+                        "no disk has the path '" + disk + "'; 'coffer admin disk list' shows the paths and ids");
+            }
+            if (found.size() > 1) {
+                throw new AdminFailure(found.size() + " disks have the path '" + disk
+                        + "': write NODE:PATH, or an id from 'coffer admin disk list'");
+            }
+            return found.getFirst().path("diskId").asString();
+        }
+
+        /** A single-node deployment keeps its chunks in the subdirectory {@code disk} of each configured path. */
+        private static boolean isAt(JsonNode listed, String typed) {
+            String path = listed.path("path").asString("");
+            List<String> names = List.of(path, listed.path("node").asString("") + ":" + path);
+            String plain = typed.replaceFirst("/+$", "");
+            return !path.isEmpty() && (names.contains(plain) || names.contains(plain + "/disk"));
         }
     }
 }

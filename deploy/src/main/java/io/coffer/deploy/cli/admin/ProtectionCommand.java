@@ -145,8 +145,14 @@ final class ProtectionCommand extends Noun {
             @Parameters(paramLabel = "BUCKET", description = "The bucket's name, or TENANT:NAME.") String bucket,
             @Parameters(paramLabel = "POLICY", description = "A policy, or a scheme such as ec-4+2.") String policy)
             throws AdminFailure {
+        String name = bucket.replaceAll("(?i)^s3://|/$", "");
         try (AdminClient client = admin.client()) {
-            admin.print(client.post(Map.of("policy", policy), "buckets", bucket, "convert"));
+            admin.print(client.post(Map.of("policy", policy), "buckets", name, "convert"));
+        } catch (AdminFailure e) {
+            throw e.code().equals("NoSuchBucket")
+                    ? new AdminFailure(
+                            "there is no bucket '" + name + "'; 'coffer admin bucket list' shows the names", e.code())
+                    : e;
         }
         return 0;
     }

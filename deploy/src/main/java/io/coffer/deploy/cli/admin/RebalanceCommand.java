@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** {@code coffer admin rebalance}. */
 @Command(
         name = "rebalance",
-        description = "The even filling of disks.",
+        description = "Moves of data from fuller disks to emptier ones.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class RebalanceCommand extends Noun {

@@ -84,7 +84,7 @@ final class AdminProtectionTest extends AdminFixture {
             'name':'a','across':'room'                  | 400 | InvalidArgument | site, rack, host, node or disk
             'name':'a','large':'ec-8+3'                 | 409 | ClusterTooSmall | ec-8+3 needs 11 disks; there are 6
             'name':'a','large':'ec-4+2','across':'rack' | 409 | ClusterTooSmall | needs 3 racks
-            'name':'a','sites':'s,S'                    | 400 | InvalidArgument | no dataserver is in site 'S'; the sites are s
+            'name':'a','sites':'s,S'                    | 400 | InvalidArgument | no dataserver is in site 'S'; the sites are 's'
             'name':'a','large':'s:3,t:ec-4+2'           | 400 | InvalidArgument | 'large': all sites must have copies
             'name':'a','large':'S3T2','across':'site'   | 400 | InvalidArgument | applies within each site of s:3,t:2
             'name':'a','large':'s:3,t:2','sites':'s'    | 400 | InvalidArgument | outside the policy's site s

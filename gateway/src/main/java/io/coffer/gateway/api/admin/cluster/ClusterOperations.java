@@ -83,7 +83,10 @@ final class ClusterOperations {
                 .filter(node ->
                         node.name().equals(named) || node.id().toString().equals(named))
                 .findFirst()
-                .orElseThrow(() -> new AdminException(404, "NoSuchNode", "there is no node '" + named + "'"));
+                .orElseThrow(() -> new AdminException(
+                        404,
+                        "NoSuchNode",
+                        "there is no node '" + named + "'; 'coffer admin node list' shows the names and ids"));
     }
 
     // Metaservers

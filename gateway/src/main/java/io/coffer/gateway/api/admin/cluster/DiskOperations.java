@@ -166,7 +166,8 @@ final class DiskOperations {
         return map.disks().values().stream()
                 .filter(disk -> disk.id().toString().equals(named))
                 .findFirst()
-                .orElseThrow(() -> new AdminException(404, "NoSuchDisk", "there is no disk '" + named + "'"));
+                .orElseThrow(() -> new AdminException(
+                        404, "NoSuchDisk", "there is no disk '" + named + "'; 'coffer admin disk list' shows the ids"));
     }
 
     private ClusterMap map() throws RefusedException, RequestException {

@@ -163,7 +163,7 @@ final class DrainOperations {
         if (disk.draining()) {
             int left = volumesOn(map, disk).size();
             Optional<String> need = left > 0
-                    ? Optional.of("its drain has not finished; volumes left: " + left)
+                    ? Optional.of("the drain of this disk has not finished; volumes left: " + left)
                     : metadataObstacle(disk);
             if (need.isPresent()) {
                 throw new AdminException(409, "InUse", need.get());

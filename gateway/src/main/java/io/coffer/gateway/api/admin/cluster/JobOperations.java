@@ -120,7 +120,8 @@ final class JobOperations {
         String name = request.path("job");
         return JobKind.named(name)
                 .filter(JobKind::isReported)
-                .orElseThrow(() -> new AdminException(404, "NoSuchJob", "there is no job '" + name + "'"));
+                .orElseThrow(() -> new AdminException(
+                        404, "NoSuchJob", "there is no job '" + name + "'; 'coffer admin job list' shows the names"));
     }
 
     private List<ListedJob> describe(List<JobKind> kinds) throws RefusedException, RequestException {

@@ -40,7 +40,9 @@ final class MaintenanceOperations {
         Node node = ClusterOperations.node(map, request.path("node"));
         if (map.groups().isEmpty() && map.nodes().size() == 1) {
             throw new AdminException(
-                    409, "OneProcess", "a single-node deployment has no other node that could serve meanwhile");
+                    409,
+                    "OneProcess",
+                    "a single-node deployment needs no maintenance mode, because nothing is rebuilt while it is down: just stop it");
         }
         UpgradeOperations.require(metadata, KnownVersions.DISK_FAULTS, "maintenance");
         if (node.state() == Node.State.LOST) {

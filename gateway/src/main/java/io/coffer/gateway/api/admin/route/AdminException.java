@@ -34,7 +34,11 @@ public final class AdminException extends Exception {
     }
 
     public static AdminException noSuchPolicy(String name) {
-        return new AdminException(404, "NoSuchPolicy", "there is no protection policy '" + name + "'");
+        return new AdminException(
+                404,
+                "NoSuchPolicy",
+                "there is no protection policy '" + name
+                        + "'; 'coffer admin protection list' shows the policies, and a scheme is written as replica-3 or ec-4+2");
     }
 
     /** @param names of the buckets; empty where they aren't known */

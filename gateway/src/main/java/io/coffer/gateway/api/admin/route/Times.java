@@ -23,7 +23,7 @@ public final class Times {
         try {
             return text.isEmpty() ? otherwise : Durations.parse(text);
         } catch (IllegalArgumentException e) {
-            throw AdminException.invalid("'" + name + "' must be a duration such as 30 min, 12 h or 90 d");
+            throw AdminException.invalid("'" + name + "' must be one number with a unit, such as 90s, 30m, 12h or 7d");
         }
     }
 

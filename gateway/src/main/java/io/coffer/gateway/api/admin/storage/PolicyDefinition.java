@@ -92,8 +92,8 @@ final class PolicyDefinition {
     private static void requireAmong(Set<String> present, Sites sites, String source) throws AdminException {
         for (String site : sites.names()) {
             if (!present.contains(site)) {
-                throw AdminException.invalid(source + ": no dataserver is in site '" + site + "'; the sites are "
-                        + String.join(", ", present));
+                throw AdminException.invalid(source + ": no dataserver is in site '" + site + "'; the sites are '"
+                        + String.join("', '", present) + "'. A site is the first part of node.location");
             }
         }
     }
