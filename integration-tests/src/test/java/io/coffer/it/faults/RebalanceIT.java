@@ -3,7 +3,6 @@ package io.coffer.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.suite.Suite;
-import io.coffer.it.KnownObjects;
 import io.coffer.it.LoopFileSystem;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
@@ -15,12 +14,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -104,14 +106,18 @@ class RebalanceIT {
                 Store store = client(process)) {
             bucket = store.newBucket();
             ask(store, "POST", "jobs/rebalance/pause");
-            KnownObjects objects = new KnownObjects(store, bucket);
+            byte[] content = new byte[1 << 20];
+            new Random(1).nextBytes(content);
             Awaitility.await()
                     .atMost(SOON)
                     .pollInSameThread()
                     .pollInterval(Duration.ofMillis(50))
                     .until(() -> {
                         try {
-                            objects.put("object-" + objects.totalBytes(), 1 << 20);
+                            store.s3()
+                                    .putObject(
+                                            put -> put.bucket(bucket).key("object-" + UUID.randomUUID()),
+                                            RequestBody.fromBytes(content));
                             return false;
                         } catch (S3Exception e) {
                             assertThat(e.statusCode()).isEqualTo(507);
