@@ -97,7 +97,7 @@ public final class HostNetwork implements Hosts {
         run(join(there, "ip", "link", "set", cable, "up"));
     }
 
-    private static List<String> join(List<String> first, String... more) {
+    static List<String> join(List<String> first, String... more) {
         return Stream.concat(first.stream(), Stream.of(more)).toList();
     }
 
@@ -117,6 +117,17 @@ public final class HostNetwork implements Hosts {
     @Override
     public List<String> on(int host) {
         return List.of("ip", "netns", "exec", namespace(host));
+    }
+
+    /** The prefix of a command that is to run on the switch. */
+    List<String> onSwitch() {
+        return List.of("ip", "netns", "exec", name);
+    }
+
+    /** Sets the largest packet of a host's cable, in bytes. */
+    void setMtu(int host, int bytes) throws IOException {
+        in(namespace(host), "ip", "link", "set", cable(host), "mtu", Integer.toString(bytes));
+        in(name, "ip", "link", "set", "p" + host, "mtu", Integer.toString(bytes));
     }
 
     /** Pulls the cable. */
@@ -192,7 +203,7 @@ public final class HostNetwork implements Hosts {
         run(List.of(command));
     }
 
-    private static void run(List<String> command) throws IOException {
+    static void run(List<String> command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try {
             String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
