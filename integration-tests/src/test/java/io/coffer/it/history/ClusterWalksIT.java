@@ -1,6 +1,7 @@
 package io.coffer.it.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.suite.Suite;
 import io.coffer.it.JoinedCluster;
@@ -75,6 +76,7 @@ class ClusterWalksIT {
             try {
                 othersTakeOver();
                 history.awaitProgress();
+                maintainADataserver();
                 addAndEmptyADataserver();
                 replaceALostDataserver();
                 replaceAMetaserver();
@@ -89,6 +91,38 @@ class ClusterWalksIT {
                     .as("as it is advertised")
                     .contains("localhost:9000");
         }
+    }
+
+    /** A gateway that is stopped later counts as lost first, which shows that the timeout has passed. */
+    private void maintainADataserver() throws Exception {
+        history.say("maintain dataserver-2");
+        cluster.admin(0, "node", "maintain", "dataserver-2", "--for", "1h");
+        assertThatThrownBy(() -> cluster.admin(0, "node", "maintain", "dataserver-3", "--for", "1h"))
+                .hasMessageContaining("no volume of replica-3 would take writes");
+        cluster.stop("dataserver-2");
+        cluster.kill("gateway-2");
+        Awaitility.await("the timeout passes")
+                .atMost(SOON)
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> state("gateway-2").equals("LOST"));
+        assertThat(state("dataserver-2")).isEqualTo("DOWN");
+        assertThat(cluster.admin(0, "health").findValuesAsString("kind")).contains("NODE_IN_MAINTENANCE");
+
+        cluster.restart("gateway-2");
+        cluster.restart("dataserver-2");
+        cluster.admin(0, "node", "resume", "dataserver-2");
+        awaitWhole();
+        assertThat(cluster.admin(0, "health").findValuesAsString("kind")).doesNotContain("NODE_IN_MAINTENANCE");
+    }
+
+    private String state(String node) throws Exception {
+        return cluster.adminList(0, "nodes")
+                .valueStream()
+                .filter(listed -> listed.path("name").asString().equals(node))
+                .findFirst()
+                .orElseThrow()
+                .path("state")
+                .asString();
     }
 
     private void addAndEmptyADataserver() throws Exception {
