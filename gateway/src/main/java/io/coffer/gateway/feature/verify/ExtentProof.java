@@ -34,6 +34,11 @@ final class ExtentProof {
     /** Whether a row lacks cells even if all disks that gave no answer have theirs. */
     private boolean beyondHope;
 
+    /** The pieces of the code that the last row has, and those that it would have if all disks answered. */
+    private final BitSet present = new BitSet();
+
+    private final BitSet possible = new BitSet();
+
     private String contradiction = "";
 
     ExtentProof(Disks disks, Volume volume, ExtentSlice slice, boolean quick) {
@@ -68,18 +73,44 @@ final class ExtentProof {
         return contradiction.isEmpty() ? health : health.contradicted(contradiction);
     }
 
+    /**
+     * The state of a slice of this extent, after {@link #run}. A pack is a single row, and an object in it can be read from the chunks that hold
+     * its own bytes, even if too few are left to rebuild the pack.
+     */
+    LostObject.State stateOf(ExtentSlice slice) {
+        if (spare >= 0 || isPackedIn(slice, present)) {
+            return LostObject.State.READABLE;
+        }
+        return !beyondHope || isPackedIn(slice, possible) ? LostObject.State.UNKNOWN : LostObject.State.LOST;
+    }
+
+    private boolean isPackedIn(ExtentSlice slice, BitSet pieces) {
+        if (slice.packing() == null) {
+            return false;
+        }
+        Striping striping = new Striping(slice.lengthOnDisks(), volume.scheme().readQuorum());
+        int first = striping.locate(slice.packStart()).index();
+        int last = striping.locate(slice.packStart() + slice.extentLength() - 1).index();
+        return pieces.nextClearBit(first) > last;
+    }
+
     private SortedMap<Integer, ByteBuffer> readRow(long offset, int length) {
         slots.forEach(slot -> slot.begin(offset, length));
         SortedMap<Integer, ByteBuffer> cells = new TreeMap<>();
         BitSet unanswered = new BitSet();
+        present.clear();
+        possible.clear();
         for (int index = 0; index < slots.size(); index++) {
             ByteBuffer cell = slots.get(index).finish();
             if (cell != null) {
                 cells.put(index, cell);
+                present.set(volume.scheme().piece(index));
             } else if (slots.get(index).mayReturn()) {
                 unanswered.set(index);
+                possible.set(volume.scheme().piece(index));
             }
         }
+        possible.or(present);
         spare = Math.min(spare, volume.scheme().spare(cells.keySet()::contains));
         beyondHope |= !volume.scheme().isReadQuorum(slot -> cells.containsKey(slot) || unanswered.get(slot));
         return cells;

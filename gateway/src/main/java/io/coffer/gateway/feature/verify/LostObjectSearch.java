@@ -58,11 +58,9 @@ final class LostObjectSearch implements BucketWalk.Visitor {
         if (volume == null || !volumes.contains(volume.id()) || states.get(volume.id()) == LostObject.State.LOST) {
             return;
         }
-        ExtentHealth health = new ExtentProof(disks, volume, slice, true).run(new Report());
-        LostObject.State state = health.spare() >= 0
-                ? LostObject.State.READABLE
-                : health.mayReturn() ? LostObject.State.UNKNOWN : LostObject.State.LOST;
-        states.merge(volume.id(), state, BinaryOperator.maxBy(Comparator.naturalOrder()));
+        ExtentProof proof = new ExtentProof(disks, volume, slice, true);
+        proof.run(new Report());
+        states.merge(volume.id(), proof.stateOf(slice), BinaryOperator.maxBy(Comparator.naturalOrder()));
     }
 
     List<LostObject> found() {

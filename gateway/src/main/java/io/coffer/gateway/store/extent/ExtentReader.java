@@ -71,7 +71,7 @@ public final class ExtentReader {
                 }
             }
         }
-        throw new ChunkException(ChunkError.NOT_FOUND, "unknown volume " + slice.volume());
+        throw unknownVolume(slice);
     }
 
     private PooledBuffer read(ChunkRange range, List<ReadOrder.Copy> order, long extentLength)
@@ -163,10 +163,13 @@ public final class ExtentReader {
         ClusterMap map = places.maps().get();
         Volume volume = map.volumes().get(firstCell.of().volume());
         if (volume == null) {
-            throw new ChunkException(
-                    ChunkError.NOT_FOUND, "unknown volume " + firstCell.of().volume());
+            throw unknownVolume(firstCell.of());
         }
         return codes.readRow(inVolume(volume, firstCell), order(map, volume, firstCell.of(), turns.getAndIncrement()));
+    }
+
+    private static ChunkException unknownVolume(ExtentSlice slice) {
+        return new ChunkException(ChunkError.NOT_FOUND, "the cluster has no volume " + slice.volume().value() + "; it may have been given up");
     }
 
     private static ChunkRange inVolume(Volume volume, ExtentRange range) {

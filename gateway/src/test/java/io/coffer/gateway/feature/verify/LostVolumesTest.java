@@ -14,6 +14,8 @@ import io.coffer.common.metadata.cluster.MissedWrite;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.Packing;
+import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import java.time.Duration;
@@ -112,6 +114,25 @@ class LostVolumesTest extends ShelvedObjects {
         assertThatThrownBy(() -> metadata.submit(new VolumeCommand.GiveUpVolume(copies.id(), epoch)))
                 .isInstanceOf(RefusedException.class);
         assertThat(group.map().volumes()).containsKey(copies.id());
+    }
+
+    @Test
+    void aPackedObjectIsReadableWhileItsOwnChunksAreLeft() throws Exception {
+        put("first", packed(0, 50));
+        put("both", packed(49, 2));
+        put("second", packed(50, 50));
+        declareLost(coded, 1, 2, 3);
+        assertThat(list()).containsExactly("LOST both", "READABLE first", "LOST second");
+        assertRefused(coded, false, "ObjectsReadable");
+
+        store.refusing.put(coded.members().getFirst().disk(), ChunkError.UNAVAILABLE);
+        assertThat(list()).containsExactly("LOST both", "UNKNOWN first", "LOST second");
+    }
+
+    private ExtentSlice packed(int start, int length) {
+        ExtentSlice pack = extent(coded, 100);
+        Packing packing = new Packing((int) pack.extentLength(), start, start + 1);
+        return new ExtentSlice(pack.extent(), pack.volume(), GROUP, length, 0, length, Seal.NONE, null, 0, packing);
     }
 
     @Test
