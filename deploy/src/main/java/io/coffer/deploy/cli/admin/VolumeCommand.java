@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.admin;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -58,6 +59,8 @@ final class VolumeCommand extends ListingCommands.Listing {
             admin.print(
                     volumes,
                     List.of("volumeId", "scheme", "listed", "lostObjects", "readableObjects", "unknownObjects"));
+            admin.print(
+                    "\nKeep this list, and save any READABLE objects. Then 'coffer admin volume give-up VOLUME...' removes the volumes permanently.");
         }
     }
 
@@ -70,18 +73,32 @@ final class VolumeCommand extends ListingCommands.Listing {
             @Parameters(
                             paramLabel = "VOLUME",
                             arity = "1..*",
-                            description = "The volumes' ids. The command stops at the first refusal.")
+                            description =
+                                    "The volumes' ids. The command skips those that are gone, and stops at any other refusal.")
                     List<String> volumes,
             @Option(names = "--discard-readable", description = "Also give up the objects that are still readable.")
                     boolean discardReadable)
             throws AdminFailure {
+        List<String> missing = new ArrayList<>();
         try (AdminClient client = admin.client()) {
             for (String volume : volumes) {
-                client.send("POST", Map.of("discardReadable", discardReadable), "volumes", volume, "give-up");
+                try {
+                    client.send("POST", Map.of("discardReadable", discardReadable), "volumes", volume, "give-up");
+                } catch (AdminFailure e) {
+                    if (!e.code().equals("NoSuchVolume")) {
+                        throw e;
+                    }
+                    missing.add(volume);
+                    continue;
+                }
                 if (!admin.printsJson()) {
                     admin.print("Volume " + volume + " was given up.");
                 }
             }
+        }
+        if (!missing.isEmpty()) {
+            throw new AdminFailure("there is no volume '" + String.join("' or '", missing)
+                    + "'. An empty volume is deleted by itself after its listing");
         }
         return 0;
     }

@@ -368,6 +368,14 @@ final class AdminCommandTest extends AdminCommandFixture {
     }
 
     @Test
+    void aVolumeThatIsGoneDoesNotKeepOthersFromBeingGivenUp() {
+        answers.put("POST /v1/volumes/1/give-up", "!{\"error\":{\"code\":\"NoSuchVolume\",\"message\":\"None.\"}}");
+        assertThat(run("volume", "give-up", "1", "2")).isEqualTo(1);
+        assertThat(out.toString()).contains("Volume 2 was given up.").doesNotContain("Volume 1");
+        assertThat(err.toString()).startsWith("there is no volume '1'.");
+    }
+
+    @Test
     void aServerThatIsntThereIsOneLineAndExitCodeOne() {
         server.stop(0);
         assertThat(run("account", "list")).isEqualTo(1);

@@ -169,7 +169,9 @@ public final class ExtentReader {
     }
 
     private static ChunkException unknownVolume(ExtentSlice slice) {
-        return new ChunkException(ChunkError.NOT_FOUND, "the cluster has no volume " + slice.volume().value() + "; it may have been given up");
+        return new ChunkException(
+                ChunkError.NOT_FOUND,
+                "the cluster has no volume " + slice.volume().value() + "; it may have been given up");
     }
 
     private static ChunkRange inVolume(Volume volume, ExtentRange range) {
