@@ -5,6 +5,7 @@ import io.coffer.common.id.GroupId;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ public final class Job {
     Supplier<Amount> progress = () -> Amount.UNKNOWN;
     LongSupplier units = () -> 0;
     long unitsPerSecond = Long.MAX_VALUE;
-    int restFactor;
+    IntSupplier restFactor = () -> 0;
     Semaphore signal = new Semaphore(0);
     boolean interruptible = true;
 
@@ -133,6 +134,12 @@ public final class Job {
     /** Delays the next step by at least this multiple of the time that the last one took, up to an hour. */
     @CanIgnoreReturnValue
     public Job resting(int factor) {
+        return resting(() -> factor);
+    }
+
+    /** The same with a factor that is computed after each step. */
+    @CanIgnoreReturnValue
+    public Job resting(IntSupplier factor) {
         restFactor = factor;
         return this;
     }

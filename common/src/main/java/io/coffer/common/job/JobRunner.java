@@ -120,7 +120,7 @@ final class JobRunner {
         Duration forRate = Duration.ofSeconds(job.units.getAsLong() - unitsBefore)
                 .dividedBy(job.unitsPerSecond)
                 .minusNanos(took);
-        Duration rest = shorter(Duration.ofNanos(took).multipliedBy(job.restFactor), LONGEST_REST);
+        Duration rest = shorter(Duration.ofNanos(took).multipliedBy(job.restFactor.getAsInt()), LONGEST_REST);
         return longer((done ? job.idleDelay : job.busyDelay).get(), longer(forRate, rest));
     }
 

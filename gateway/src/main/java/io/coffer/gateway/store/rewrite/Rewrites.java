@@ -74,20 +74,12 @@ public final class Rewrites implements Measured {
 
     public List<Job> jobs(GatewayShare.Source share, Duration packAfter) {
         Packer packer = packing(share, packAfter);
-        Pace converting = new Pace(conversion(share), metadata::routedCalls, Ticker.SYSTEM);
-        Pace packing = new Pace(packer, metadata::routedCalls, Ticker.SYSTEM);
         return List.of(
-                Job.of(
-                                JobKind.CONVERSION,
-                                converting,
-                                converting::rest,
-                                () -> converting.rest().plus(BETWEEN_CONVERSION_ROUNDS))
+                Job.of(JobKind.CONVERSION, conversion(share), Duration.ZERO, BETWEEN_CONVERSION_ROUNDS)
+                        .resting(new Pace(metadata::routedCalls, Ticker.SYSTEM)::restFactor)
                         .firstAfter(BETWEEN_CONVERSION_ROUNDS),
-                Job.of(
-                                JobKind.PACKING,
-                                packing,
-                                packing::rest,
-                                () -> packing.rest().plus(packer.betweenSweeps()))
+                Job.of(JobKind.PACKING, packer, () -> Duration.ZERO, packer::betweenSweeps)
+                        .resting(new Pace(metadata::routedCalls, Ticker.SYSTEM)::restFactor)
                         .firstAfter(packer.betweenSweeps()));
     }
 
