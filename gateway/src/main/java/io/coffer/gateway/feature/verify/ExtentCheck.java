@@ -54,7 +54,17 @@ final class ExtentCheck {
             }
             proven.keep(cursor.run(), slice.extent(), health);
         }
-        return health;
+        return health.verdict() == Verdict.LOST && survivesItsPack(slice) ? health.survived() : health;
+    }
+
+    private boolean survivesItsPack(ExtentSlice slice) {
+        Volume volume = volume(slice.volume());
+        if (slice.packing() == null || volume == null) {
+            return false;
+        }
+        ExtentProof proof = new ExtentProof(disks, volume, slice, cursor.scope().quick());
+        proof.run(report);
+        return proof.stateOf(slice) == LostObject.State.READABLE;
     }
 
     /** Chunks that seem to be missing may have moved, so only a verdict by the volume's current members stands. */

@@ -34,6 +34,12 @@ public record ExtentHealth(
         return BEST_FIRST.compare(this, other) > 0;
     }
 
+    /** The same lost pack, for an object whose own chunks are left. */
+    ExtentHealth survived() {
+        String advice = "its pack has too few chunks to be rebuilt, but the object is still readable";
+        return new ExtentHealth(Verdict.DEGRADED, extentId, volumeId, scheme, 0, false, advice, chunks);
+    }
+
     /** The same extent with a contradiction. One that is lost stays lost. */
     ExtentHealth contradicted(String how) {
         return verdict == Verdict.LOST

@@ -27,14 +27,14 @@ import org.junit.jupiter.api.Test;
 
 /** Every page is one step long, so that each listing passes through many cursors. */
 class LostVolumesTest extends ShelvedObjects {
-    private final LostVolumes volumes = new Verifier(
-                    metadata,
-                    new ClusterMapCache(metadata, InstantSource.system()),
-                    _ -> Optional.of(store),
-                    Ticker.SYSTEM,
-                    random,
-                    new Verifier.Budget(Duration.ofHours(1), 1))
-            .lostVolumes();
+    private final Verifier verifier = new Verifier(
+            metadata,
+            new ClusterMapCache(metadata, InstantSource.system()),
+            _ -> Optional.of(store),
+            Ticker.SYSTEM,
+            random,
+            new Verifier.Budget(Duration.ofHours(1), 1));
+    private final LostVolumes volumes = verifier.lostVolumes();
 
     LostVolumesTest() {
         super(KnownVersions.DISK_FAULTS);
@@ -61,6 +61,19 @@ class LostVolumesTest extends ShelvedObjects {
         return all.stream()
                 .map(object -> object.state() + " " + object.subject().key())
                 .toList();
+    }
+
+    private List<String> verify() throws Exception {
+        List<String> verdicts = new ArrayList<>();
+        for (Cursor next = verifier.begin(new VerifyScope("", "", false)); next != null; ) {
+            Verifier.Page page = verifier.page(next);
+            page.report()
+                    .affected()
+                    .forEach(object -> verdicts.add(object.damage().worst().verdict() + " "
+                            + object.subject().key()));
+            next = page.next();
+        }
+        return verdicts;
     }
 
     private void assertRefused(Volume volume, boolean discard, String code) {
@@ -123,6 +136,7 @@ class LostVolumesTest extends ShelvedObjects {
         put("second", packed(50, 50));
         declareLost(coded, 1, 2, 3);
         assertThat(list()).containsExactly("LOST both", "READABLE first", "LOST second");
+        assertThat(verify()).containsExactly("LOST both", "DEGRADED first", "LOST second");
         assertRefused(coded, false, "ObjectsReadable");
 
         store.refusing.put(coded.members().getFirst().disk(), ChunkError.UNAVAILABLE);
