@@ -32,7 +32,8 @@ final class Obstacles {
                 .count();
         if (unreadable > 0) {
             found.add("too few members are left to rebuild " + volumesInWords(unreadable)
-                    + ": bring nodes or disks back; 'admin verify' lists the affected objects");
+                    + ": bring nodes or disks back; 'admin verify' lists the affected objects."
+                    + " If the disks will not return, run 'admin disk replace' and then 'admin volume lost'");
         }
         String awaited = names(volumesOf(map, unsettled.stream())
                 .flatMap(volume -> awaitedDisks(map, volume))

@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.admin.cluster;
 
+import static io.coffer.gateway.api.admin.route.Access.FULL;
 import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
 import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
@@ -106,7 +107,7 @@ final class LostVolumeOperations {
                 route(
                                 "GiveUpVolume",
                                 "POST volumes/{volume}/give-up",
-                                OPERATIONS,
+                                FULL,
                                 "Gives up a volume and its objects permanently. 409 VolumeNotLost, ObjectsNotListed or ObjectsReadable unless it is beyond repair, and its objects were listed and are lost.")
                         .body(Field.flag("discardReadable", "Also gives up the objects that are still readable."))
                         .does(this::giveUp));
