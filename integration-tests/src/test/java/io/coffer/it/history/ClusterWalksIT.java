@@ -196,6 +196,8 @@ class ClusterWalksIT {
 
     /** Whoever leads next, its host's clock may be off. */
     private void othersTakeOver() throws Exception {
+        // A group that is still growing to three members does not tolerate a failure.
+        awaitWhole();
         history.awaitProgress();
         String leader = "metaserver-" + (history.answered() % 2 == 0 ? 1 : 3);
         history.say("kill " + leader);
