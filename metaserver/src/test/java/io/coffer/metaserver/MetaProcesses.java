@@ -87,7 +87,7 @@ final class MetaProcesses implements AutoCloseable {
         return (int) node.value().getLeastSignificantBits();
     }
 
-    /** Waits until all groups have all servers as members; the first of each leads. */
+    /** Waits until all servers have joined all groups; the first of each leads. */
     Map<?, MetadataGroup> awaitGroups(RemoteMetadataClient client) {
         return awaitGroups(client, Servers.PATIENCE);
     }
@@ -98,8 +98,9 @@ final class MetaProcesses implements AutoCloseable {
             var planned = client.watch().current().groups().values();
             return planned.size() == groups + 1
                     && planned.stream()
-                            .allMatch(group ->
-                                    !group.founding() && group.members().size() == rpcPorts.length);
+                            .allMatch(group -> !group.founding()
+                                    && group.members().size() == rpcPorts.length
+                                    && group.behind().isEmpty());
         });
         return client.watch().current().groups();
     }
