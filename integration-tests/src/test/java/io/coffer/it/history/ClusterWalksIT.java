@@ -129,7 +129,12 @@ class ClusterWalksIT {
         join("dataserver-4", "dataserver");
         history.say("drain dataserver-1");
         admin("node", "drain", "dataserver-1");
-        awaitNoMention("dataserver-1", "volumes");
+        Awaitility.await("its disks are empty")
+                .atMost(SOON)
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(admin("disk", "drains").findValuesAsString("state"))
+                        .containsOnly("EMPTY"));
         assertThat(admin("volume", "list").toString()).doesNotContain("dataserver-1");
         cluster.stop("dataserver-1");
         admin("node", "remove", "dataserver-1");
