@@ -218,7 +218,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FO        POST verify {}
             FOR       GET lost-volumes
             FO        POST lost-volumes/objects {}
-            FO        POST volumes/7/give-up {}
+            F         POST volumes/7/give-up {}
             FOR       GET nodes
             FO        POST nodes/n/drain
             FO        POST nodes/n/undrain
