@@ -168,7 +168,7 @@ final class ClusterBackupTest {
         SOON.untilAsserted(() -> assertThat(cluster.metrics("metaserver")).contains("coffer_backup_overdue 0"));
         List<String> scheduled = backups();
         assertThat(admin("backup", "now")).startsWith("0 ").contains("DONE");
-        assertThat(backups()).hasSize(1).isNotEqualTo(scheduled);
+        assertThat(backups()).hasSize(2).containsAll(scheduled);
 
         Files.move(Path.of(place), temp.resolve("unmounted"));
         Files.createFile(Path.of(place));

@@ -192,6 +192,7 @@ class RestoreIT {
             succeeded(run(Map.of(), " expire "));
             succeeded(backup(store, " schedule ", " --every "), "1 h");
             succeeded(backup(store, " schedule\n"), backups.toString());
+            succeeded(backup(store, " now"), "DONE");
             succeeded(backup(store, " status"), "DONE");
             succeeded(backup(store, " --off"));
             failed(backup(store, " schedule\n"), "no backups are scheduled");
