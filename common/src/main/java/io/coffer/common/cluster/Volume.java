@@ -10,6 +10,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 /**
  * A placement group: a protection scheme and an ordered list of members.
@@ -90,6 +91,13 @@ public record Volume(
                 .mapToObj(slot -> shouldHave(slot, extent) ? members.get(slot).behindSince(0) : members.get(slot))
                 .toList();
         return new Volume(id, epoch, policy, scheme, state, seen);
+    }
+
+    /** A checksum that changes with the volume's epoch, state and members. */
+    public long fingerprint() {
+        CRC32C checksum = new CRC32C();
+        checksum.update(toMessage().toByteArray());
+        return checksum.getValue();
     }
 
     public ValueMessages.Volume toMessage() {

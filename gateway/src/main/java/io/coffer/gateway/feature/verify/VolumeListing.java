@@ -4,7 +4,6 @@ import io.coffer.common.cluster.Volume;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 /**
  * The numbers of versions and parts that a listing has found in one volume.
@@ -13,18 +12,12 @@ import java.util.zip.CRC32C;
  */
 public record VolumeListing(long volume, long fingerprint, long lost, long readable, long unknown) {
     static VolumeListing begin(Volume volume) {
-        return new VolumeListing(volume.id().value(), fingerprint(volume), 0, 0, 0);
-    }
-
-    private static long fingerprint(Volume volume) {
-        CRC32C checksum = new CRC32C();
-        checksum.update(volume.toMessage().toByteArray());
-        return checksum.getValue();
+        return new VolumeListing(volume.id().value(), volume.fingerprint(), 0, 0, 0);
     }
 
     /** Whether the volume is unchanged since the listing began. */
     boolean describes(Volume now) {
-        return fingerprint == fingerprint(now);
+        return fingerprint == now.fingerprint();
     }
 
     VolumeListing plus(LostObject.State state) {
