@@ -62,6 +62,11 @@ public final class DiskRoom {
                 .orElse(0);
     }
 
+    /** Whether a disk still has chunks of a volume that it has left. They would count towards the size of a member that moves there. */
+    boolean hasRemains(DiskId disk, Volume volume) {
+        return sizes.on(disk, volume.id()).live() > 0;
+    }
+
     /** Reserves space for bytes that a disk is going to receive. */
     public void reserve(DiskId disk, long bytes) {
         reserved.merge(disk, bytes, Long::sum);

@@ -188,7 +188,8 @@ public final class RebalancePlanner {
                 || bytes <= Math.min(fill.totalBytes(source), fill.totalBytes(target)) / SMALLEST_MOVE_FRACTION
                 || fill.after(target, bytes) > MAX_FILL
                 || fill.after(target, bytes) - fill.after(source, -bytes) > gap - MARGIN
-                || volume.volume.disks().contains(target)) {
+                || volume.volume.disks().contains(target)
+                || room.hasRemains(target, volume.volume)) {
             return Optional.empty();
         }
         OptionalLong crowding = addedCrowding(volume, index, target, mayCrowd);

@@ -71,6 +71,7 @@ final class Respreading {
                 .flatMap(node -> node.getValue().stream())
                 .filter(disk -> (breaksRule ? disk.hasRoom() : isWorthwhile(leaving, disk, bytes))
                         && !disks.contains(disk.id())
+                        && (breaksRule || !room.hasRemains(disk.id(), volume.volume))
                         && room.isAmple(disk, bytes));
         return choice.best(spread, others, allowed);
     }

@@ -39,6 +39,7 @@ final class RepairSim {
     private static final int SEEDS = 45;
 
     private static final long[] ONCE_FAILED = {
+        1798444296339000026L,
         1798319176601000037L,
         1798320427218000033L,
         1798321350747000282L,

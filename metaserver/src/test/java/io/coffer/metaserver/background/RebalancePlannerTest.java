@@ -231,6 +231,23 @@ final class RebalancePlannerTest {
     }
 
     @Test
+    void aDiskGetsNoMemberOfAVolumeWhoseChunksItStillHolds() {
+        fill(4, 3, "ec-4+2", 0.1);
+        addDisk(5, 0, 4 * TIB);
+        DiskId added = Topology.disk(50);
+        Map<VolumeId, MemberBytes> remains = new HashMap<>();
+        plan().moves().stream()
+                .filter(move -> move.to().id().equals(added))
+                .forEach(move -> remains.put(move.volume().id(), new MemberBytes(1, 1)));
+        strays.put(added, remains);
+
+        assertThat(remains).isNotEmpty();
+        assertThat(plan().moves())
+                .filteredOn(move -> move.to().id().equals(added))
+                .noneMatch(move -> remains.containsKey(move.volume().id()));
+    }
+
+    @Test
     void repairComesFirstUnlessItLacksRoom() {
         fill(1, 8, "ec-4+2", 0.1);
         addDisk(1, 8, 4 * TIB);
