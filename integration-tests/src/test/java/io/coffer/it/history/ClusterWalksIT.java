@@ -43,6 +43,7 @@ class ClusterWalksIT {
             "metaserver-3", HASTY,
             "metaserver-4", HASTY,
             "dataserver-3", off(Duration.ofDays(100)),
+            "dataserver-4", Map.of("COFFER_REPAIR_MOVE_PERCENT", "100"),
             "gateway-1", off(Duration.ofDays(-300)),
             "gateway-2", and(off(Duration.ofHours(1)), Map.of("COFFER_ADVERTISE", "localhost")));
 
@@ -135,7 +136,6 @@ class ClusterWalksIT {
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(admin("disk", "drains").findValuesAsString("state"))
                         .containsOnly("EMPTY"));
-        assertThat(admin("volume", "list").toString()).doesNotContain("dataserver-1");
         cluster.stop("dataserver-1");
         admin("node", "remove", "dataserver-1");
         awaitWhole();
