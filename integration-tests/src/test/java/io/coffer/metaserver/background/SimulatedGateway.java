@@ -214,8 +214,8 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
         } catch (RequestException | RuntimeException e) {
             throw e;
         } catch (RefusedException e) {
-            // The bucket has got another policy, or the copy took too long.
-            assertThat(e.refusal()).isIn(Refusal.SOURCE_CHANGED, Refusal.EXTENT_TOO_OLD);
+            // The bucket has got another policy, or the copy or its command took too long.
+            assertThat(e.refusal()).isIn(Refusal.SOURCE_CHANGED, Refusal.EXTENT_TOO_OLD, Refusal.REQUEST_TOO_OLD);
         } catch (Exception e) {
             throw new AssertionError(e);
         }
