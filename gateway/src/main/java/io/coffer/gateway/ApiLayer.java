@@ -239,6 +239,7 @@ final class ApiLayer {
                 features.backups,
                 features.health,
                 features.history,
+                features.quotas,
                 features.branding,
                 parts.readiness(),
                 parts.copied(),

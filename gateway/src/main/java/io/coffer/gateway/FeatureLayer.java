@@ -13,6 +13,8 @@ import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.inspect.Inspection;
+import io.coffer.gateway.feature.quota.QuotaSurvey;
+import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -30,6 +32,8 @@ final class FeatureLayer {
     final Verifier verifier;
     final BackupJobs backups;
     final History history;
+    final Quotas quotas;
+    final QuotaSurvey quotaSurvey;
     final ClusterHealth health;
     final StoredBranding branding;
 
@@ -64,6 +68,8 @@ final class FeatureLayer {
                 metadata, store.maps, parts.stores(), Ticker.SYSTEM, parts.secrets(), Verifier.Budget.DEFAULT);
         backups = new BackupJobs(parts.metadata(), parts.sealer().sealer(), clock, parts.secrets());
         history = new History(metadata, store.maps, clock, parts.secrets());
+        quotas = new Quotas(metadata, store.bucketService);
+        quotaSurvey = new QuotaSurvey(quotas);
         health = new ClusterHealth(new ClusterHealth.Parts(
                 metadata,
                 store::disksOf,
@@ -72,6 +78,7 @@ final class FeatureLayer {
                 backups,
                 new CertificateInventory(metadata, domains, parts.authority()),
                 history,
+                quotaSurvey::atSoftLevel,
                 clock));
         branding = new StoredBranding(metadata, clock);
     }

@@ -144,6 +144,7 @@ public final class Gateway implements Measured {
                         features.accessLogs,
                         features.cache,
                         features.health,
+                        features.quotaSurvey,
                         api.s3)
                 .forEach(metrics::include);
     }
@@ -232,6 +233,7 @@ public final class Gateway implements Measured {
         ObjectCensus census = new ObjectCensus(store.bucketService, share);
         jobs.addAll(List.of(
                 features.health.job(), certificates().job(self), census.job(), features.history.job(census::objects)));
+        jobs.add(features.quotaSurvey.job(share));
         access.federation.job(share).ifPresent(jobs::add);
         // Without a root key nothing can be unwrapped, so other gateways do the rewraps.
         if (store.keys.isOffered()) {

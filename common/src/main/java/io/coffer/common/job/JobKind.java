@@ -57,6 +57,11 @@ public enum JobKind {
             Ownership.LEADER, Pause.ALLOWED, "disks", "Scans all disks for orphan chunks, and deletes or holds them."),
     PACKING(Ownership.SHARE, Pause.ALLOWED, "", "Packs small objects into erasure-coded extents."),
     PART_RELEASE(Ownership.LEADER, Pause.ALLOWED, "", "Releases the parts of deleted objects and aborted uploads."),
+    QUOTAS(
+            Ownership.EVERY_PROCESS,
+            Pause.REFUSED,
+            "",
+            "Reads the use of quotas for metrics and alarms, and finishes interrupted changes of quotas."),
     REBALANCE(
             Ownership.LEADER,
             Pause.ALLOWED,

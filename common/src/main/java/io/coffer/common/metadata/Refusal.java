@@ -75,6 +75,12 @@ public enum Refusal {
     ENTITY_IN_USE,
     /** A limit on keys is reached; the detail says which. */
     TOO_MANY_KEYS,
+    /** A quota forbids it; the detail is a message with the limit and the use. */
+    QUOTA_EXCEEDED,
+    /** The group needs a grant from a quota's ledger first; the detail is a {@code Shortfall}. */
+    NO_ALLOWANCE,
+    /** A higher authority has set the quota; the detail is a message. */
+    QUOTA_PROTECTED,
     /** The disk that holds the metadata is nearly full. */
     NO_SPACE;
 

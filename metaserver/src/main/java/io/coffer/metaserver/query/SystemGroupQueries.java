@@ -9,10 +9,12 @@ import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.identity.IdentityQuery;
+import io.coffer.common.metadata.quota.QuotaQuery;
 import io.coffer.common.metadata.rewrite.ListConversions;
 import io.coffer.metaserver.state.account.AccountQueries;
 import io.coffer.metaserver.state.bucket.BucketQueries;
 import io.coffer.metaserver.state.bucket.ConversionRules;
+import io.coffer.metaserver.state.bucket.QuotaRules;
 import io.coffer.metaserver.state.cluster.ClusterQueries;
 import io.coffer.metaserver.state.cluster.MapChanges;
 import io.coffer.metaserver.state.identity.IdentityQueries;
@@ -122,6 +124,7 @@ public final class SystemGroupQueries implements GroupQueries {
         return switch (query) {
             case BucketQuery<?> q -> BucketQueries.answer(reader, q);
             case ListConversions q -> ConversionRules.list(reader, q);
+            case QuotaQuery q -> QuotaRules.answer(reader, q);
             case AccountQuery<?> q -> AccountQueries.answer(reader, q);
             case IdentityQuery<?> q -> IdentityQueries.answer(reader, q);
             case ClusterQuery<?> q -> cluster.answer(reader, q);

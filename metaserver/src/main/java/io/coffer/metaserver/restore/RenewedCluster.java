@@ -13,13 +13,20 @@ import io.coffer.common.metadata.cluster.BackupMarks;
 import io.coffer.common.metadata.cluster.BackupNotes;
 import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.metadata.quota.Allowance;
+import io.coffer.common.metadata.quota.LedgerEntry;
+import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.common.metadata.quota.Quota;
 import io.coffer.common.metadata.rewrite.ConversionProgress;
 import io.coffer.common.seal.Sealer;
 import io.coffer.metaserver.state.bucket.BucketRows;
 import io.coffer.metaserver.state.bucket.StoredBucket;
 import io.coffer.metaserver.state.bucket.StoredPartition;
+import io.coffer.metaserver.state.bucket.Usage;
 import io.coffer.metaserver.state.cluster.Allocators;
 import io.coffer.metaserver.state.cluster.ClusterRows;
+import io.coffer.metaserver.state.quota.AllowanceRules;
+import io.coffer.metaserver.state.quota.QuotaRows;
 import io.coffer.metaserver.store.GroupStore;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Rows;
@@ -67,6 +74,7 @@ final class RenewedCluster {
                         after(given.clusterRevision())));
 
         each(
+                tx,
                 ClusterRows.DOCUMENTS,
                 'x',
                 (row, document) -> tx.put(
@@ -90,8 +98,13 @@ final class RenewedCluster {
                     ValueNames.BACKUP_JOBS,
                     BackupAgenda.open(agenda.value(), sealer).withoutJob().seal(sealer));
         }
+        each(
+                tx,
+                QuotaRows.QUOTAS,
+                QuotaRows.LETTER,
+                (row, quota) -> tx.put(QuotaRows.QUOTAS, row, withoutGrants(quota)));
         Map<GroupId, Map<Long, StoredPartition>> partitions = new HashMap<>();
-        each(BucketRows.BUCKETS, 'b', (row, stored) -> {
+        each(tx, BucketRows.BUCKETS, 'b', (row, stored) -> {
             Bucket bucket = renewed(stored.bucket(), renewConversion(stored.bucket()));
             tx.put(BucketRows.BUCKETS, row, new StoredBucket(bucket, stored.foldedName()));
             for (Partition partition : bucket.partitions()) {
@@ -110,6 +123,15 @@ final class RenewedCluster {
         return partitions;
     }
 
+    /** The copies of the ledger and of the allowances disagree, so both start again without grants. */
+    private static Quota withoutGrants(Quota quota) {
+        Quota renewed = quota;
+        for (LedgerEntry entry : quota.ledger()) {
+            renewed = renewed.with(new LedgerEntry(entry.group(), Quantity.ZERO, Allowance.NONE, 0));
+        }
+        return renewed;
+    }
+
     private long after(long given) {
         return RestoredMetadata.after(given, nowMillis);
     }
@@ -121,7 +143,7 @@ final class RenewedCluster {
     }
 
     /** Rows change only when the scan is over. */
-    private <V> void each(Table<V> table, char letter, BiConsumer<byte[], V> change) {
+    private static <V> void each(Transaction tx, Table<V> table, char letter, BiConsumer<byte[], V> change) {
         List<byte[]> keys = new ArrayList<>();
         List<V> values = new ArrayList<>();
         try (Rows<V> rows = tx.scanPrefix(table, Keys.letter(letter))) {
@@ -170,7 +192,8 @@ final class RenewedCluster {
                                 settings.partition().versioning(),
                                 settings.partition().lock(),
                                 revision,
-                                change),
+                                change,
+                                bucket.quotas()),
                         settings.ownership(),
                         settings.publicAccessBlock(),
                         settings.accelerationSuspended(),
@@ -189,7 +212,12 @@ final class RenewedCluster {
 
     /** Has a bucket group serve what the system group says, with the same settings. */
     static void renew(Transaction group, Map<Long, StoredPartition> partitions) {
+        each(group, QuotaRows.ALLOWANCES, QuotaRows.LETTER, (row, _) -> group.delete(QuotaRows.ALLOWANCES, row));
         partitions.values().forEach(wanted -> {
+            AllowanceRules.count(
+                    group,
+                    wanted.settings().quotas(),
+                    Usage.of(group, wanted.partition().id()).quantity());
             byte[] row = Keys.partition(wanted.partition().id());
             StoredPartition found = group.get(BucketRows.PARTITIONS, row);
             // One that is being deleted is as far as it was: whoever goes on with that closes or reopens it.

@@ -1,32 +1,41 @@
 package io.coffer.metaserver.rules;
 
 import io.coffer.common.id.GroupId;
+import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.encryption.RenewSeals;
 import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.common.metadata.quota.SetAllowance;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.bucket.BucketRows;
 import io.coffer.metaserver.state.bucket.PartitionRules;
+import io.coffer.metaserver.state.bucket.StoredPartition;
+import io.coffer.metaserver.state.bucket.Usage;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.encryption.SealRules;
 import io.coffer.metaserver.state.object.ContentRules;
 import io.coffer.metaserver.state.object.ObjectRules;
+import io.coffer.metaserver.state.quota.AllowanceRules;
 import io.coffer.metaserver.state.reclaim.ReclaimRules;
 import io.coffer.metaserver.state.rewrite.RewriteRules;
 import io.coffer.metaserver.state.standin.StandInRules;
 import io.coffer.metaserver.state.upload.UploadRules;
 import io.coffer.metaserver.store.Transaction;
+import org.jspecify.annotations.Nullable;
 
-/** Dispatches the commands of a bucket group to their rules. */
+/** Dispatches the commands of a bucket group to their rules, and holds their net growth to the allowances of quotas. */
 public final class BucketGroupRules implements GroupRules {
     private final PartitionRules partitions;
     private final ObjectRules objects;
@@ -44,7 +53,48 @@ public final class BucketGroupRules implements GroupRules {
 
     @Override
     public Reply apply(Transaction tx, Stamp stamp, RequestId request, Command<?> command) throws RefusedException {
+        PartitionRef grown = mayGrow(command);
+        StoredPartition stored = grown == null ? null : tx.partition(BucketRows.PARTITIONS, grown.partition());
+        if (stored == null || stored.settings().quotas().isEmpty()) {
+            return dispatch(tx, stamp, command);
+        }
+        PartitionId partition = stored.partition().id();
+        Quantity before = Usage.of(tx, partition).quantity();
+        Reply reply = dispatch(tx, stamp, command);
+        AllowanceRules.spend(
+                tx,
+                stored.settings().quotas(),
+                Usage.of(tx, partition).quantity().above(before));
+        return reply;
+    }
+
+    /** The partition whose use a command can raise; null if it can raise none. */
+    private static @Nullable PartitionRef mayGrow(Command<?> command) {
         return switch (command) {
+            case ObjectCommand<?> aboutObjects ->
+                switch (aboutObjects) {
+                    case ObjectCommand.PutObject c -> c.partition();
+                    case ObjectCommand.AppendObject c -> c.partition();
+                    case ObjectCommand.ComposeObject c -> c.partition();
+                    case ObjectCommand.RenameObject c -> c.partition();
+                    case ObjectCommand.ChangeVersion _,
+                            ObjectCommand.DeleteObject _,
+                            ObjectCommand.DeleteObjects _,
+                            ObjectCommand.PurgePartition _ -> null;
+                };
+            case UploadCommand<?> aboutUploads ->
+                switch (aboutUploads) {
+                    case UploadCommand.CreateUpload c -> c.partition();
+                    case UploadCommand.PutPart c -> c.partition();
+                    case UploadCommand.CompleteUpload _, UploadCommand.AbortUpload _ -> null;
+                };
+            default -> null;
+        };
+    }
+
+    private Reply dispatch(Transaction tx, Stamp stamp, Command<?> command) throws RefusedException {
+        return switch (command) {
+            case SetAllowance c -> AllowanceRules.set(tx, c);
             case PartitionCommand<?> c -> partitions.apply(tx, stamp, c);
             case ObjectCommand<?> c -> objects.apply(tx, stamp, c);
             case UploadCommand<?> c -> uploads.apply(tx, stamp, c);

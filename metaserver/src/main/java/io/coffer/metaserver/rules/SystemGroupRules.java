@@ -12,12 +12,14 @@ import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.identity.IdentityCommand;
+import io.coffer.common.metadata.quota.QuotaCommand;
 import io.coffer.common.metadata.rewrite.ConversionCommand;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.account.AccountRules;
 import io.coffer.metaserver.state.bucket.BucketRules;
 import io.coffer.metaserver.state.bucket.ConversionRules;
 import io.coffer.metaserver.state.bucket.ProtectionRules;
+import io.coffer.metaserver.state.bucket.QuotaRules;
 import io.coffer.metaserver.state.cluster.ClusterRules;
 import io.coffer.metaserver.state.cluster.NodeRules;
 import io.coffer.metaserver.state.cluster.VolumeRules;
@@ -31,10 +33,11 @@ public final class SystemGroupRules implements GroupRules {
         return switch (command) {
             case ClusterCommand<?> c -> ClusterRules.apply(tx, stamp, c);
             case AccountCommand<?> c -> AccountRules.apply(tx, stamp, c);
-            case IdentityCommand c -> IdentityRules.apply(tx, c);
+            case IdentityCommand c -> IdentityRules.apply(tx, stamp, c);
             case BucketCommand<?> c -> BucketRules.apply(tx, stamp, c);
             case ProtectionCommand c -> ProtectionRules.apply(tx, c);
             case ConversionCommand c -> ConversionRules.apply(tx, stamp, c);
+            case QuotaCommand<?> c -> QuotaRules.apply(tx, stamp, c);
             case NodeCommand<?> c -> NodeRules.apply(tx, stamp, c);
             case VolumeCommand<?> c -> VolumeRules.apply(tx, stamp, c);
             default -> throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a command of the system group");

@@ -100,6 +100,11 @@ public record Bucket(
         return settings.partition().policyChange();
     }
 
+    /** The ids of the quotas that it counts towards. */
+    public List<Long> quotas() {
+        return settings.partition().quotas();
+    }
+
     public Bucket withPolicy(String newPolicy) {
         return new Bucket(
                 id, name, owner, region, createdMillis, state, newPolicy, partitions, settings, tenant, anyCase);

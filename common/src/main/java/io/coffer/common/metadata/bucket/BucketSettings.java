@@ -3,6 +3,7 @@ package io.coffer.common.metadata.bucket;
 import io.coffer.common.metadata.encryption.BucketEncryption;
 import io.coffer.proto.metadata.ValueMessages;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -107,11 +108,21 @@ public record BucketSettings(
     }
 
     public BucketSettings with(PolicyChange change) {
-        return withPartition(new PartitionSettings(partition.versioning(), partition.lock(), revision + 1, change));
+        return withPartition(new PartitionSettings(
+                partition.versioning(), partition.lock(), revision + 1, change, partition.quotas()));
+    }
+
+    /** Returns these settings themselves if they have these quotas already. */
+    public BucketSettings withQuotas(List<Long> quotas) {
+        return quotas.equals(partition.quotas())
+                ? this
+                : withPartition(new PartitionSettings(
+                        partition.versioning(), partition.lock(), revision + 1, partition.policyChange(), quotas));
     }
 
     private BucketSettings withPartition(Versioning versioning, ObjectLock lock, long next) {
-        return withPartition(new PartitionSettings(versioning, lock, next, partition.policyChange()));
+        return withPartition(
+                new PartitionSettings(versioning, lock, next, partition.policyChange(), partition.quotas()));
     }
 
     private BucketSettings withPartition(PartitionSettings next) {
@@ -169,6 +180,7 @@ public record BucketSettings(
                 .setPartitionRevision(partition.revision())
                 .setConvertedMillis(partition.policyChange().millis())
                 .setConverting(partition.policyChange().converting())
+                .addAllQuotas(partition.quotas())
                 .setOwnership(ObjectOwnership.toMessage(ownership))
                 .setAccelerationSuspended(accelerationSuspended);
         if (!partition.lock().equals(ObjectLock.OFF)) {
@@ -199,7 +211,8 @@ public record BucketSettings(
                         versioning,
                         ObjectLock.fromMessage(m.getLock()),
                         m.getPartitionRevision(),
-                        new PolicyChange(m.getConvertedMillis(), m.getConverting())),
+                        new PolicyChange(m.getConvertedMillis(), m.getConverting()),
+                        m.getQuotasList()),
                 ObjectOwnership.fromMessage(m.getOwnership()),
                 m.hasPublicAccessBlock() ? PublicAccessBlock.fromMessage(m.getPublicAccessBlock()) : null,
                 m.getAccelerationSuspended(),

@@ -1,6 +1,7 @@
 package io.coffer.common.metadata.bucket;
 
 import io.coffer.proto.metadata.ValueMessages;
+import java.util.List;
 
 /**
  * What of a bucket's settings decides which data is kept. Its partitions have them too and go by their own, so that a gateway with an
@@ -8,13 +9,19 @@ import io.coffer.proto.metadata.ValueMessages;
  *
  * @param revision the bucket's revision that brought them; 0 where nobody has told a partition yet, which then goes by what commands
  *     say
+ * @param quotas the ids of the quotas that the bucket counts towards
  */
-public record PartitionSettings(Versioning versioning, ObjectLock lock, long revision, PolicyChange policyChange) {
+public record PartitionSettings(
+        Versioning versioning, ObjectLock lock, long revision, PolicyChange policyChange, List<Long> quotas) {
     /** Of a partition that was never told any. */
     public static final PartitionSettings UNTOLD = new PartitionSettings(Versioning.UNVERSIONED, ObjectLock.OFF, 0);
 
+    public PartitionSettings {
+        quotas = List.copyOf(quotas);
+    }
+
     public PartitionSettings(Versioning versioning, ObjectLock lock, long revision) {
-        this(versioning, lock, revision, PolicyChange.NONE);
+        this(versioning, lock, revision, PolicyChange.NONE, List.of());
     }
 
     /** What holds for a command that believes in {@code told}. */
@@ -27,7 +34,8 @@ public record PartitionSettings(Versioning versioning, ObjectLock lock, long rev
                 .setVersioning(versioning.toMessage())
                 .setRevision(revision)
                 .setConvertedMillis(policyChange.millis())
-                .setConverting(policyChange.converting());
+                .setConverting(policyChange.converting())
+                .addAllQuotas(quotas);
         if (!lock.equals(ObjectLock.OFF)) {
             m.setLock(lock.toMessage());
         }
@@ -39,6 +47,7 @@ public record PartitionSettings(Versioning versioning, ObjectLock lock, long rev
                 Versioning.fromMessage(m.getVersioning()),
                 ObjectLock.fromMessage(m.getLock()),
                 m.getRevision(),
-                new PolicyChange(m.getConvertedMillis(), m.getConverting()));
+                new PolicyChange(m.getConvertedMillis(), m.getConverting()),
+                m.getQuotasList());
     }
 }

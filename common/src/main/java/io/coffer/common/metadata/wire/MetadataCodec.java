@@ -58,6 +58,12 @@ import io.coffer.common.metadata.object.PurgedReply;
 import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.RunsReply;
 import io.coffer.common.metadata.object.VersionsPage;
+import io.coffer.common.metadata.quota.AllowancesReply;
+import io.coffer.common.metadata.quota.GetAllowances;
+import io.coffer.common.metadata.quota.QuotaCommand;
+import io.coffer.common.metadata.quota.QuotaQuery;
+import io.coffer.common.metadata.quota.QuotasReply;
+import io.coffer.common.metadata.quota.SetAllowance;
 import io.coffer.common.metadata.reclaim.ExtentsReply;
 import io.coffer.common.metadata.reclaim.QueueReply;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
@@ -182,6 +188,11 @@ public final class MetadataCodec {
             case REPLACE_RUNS -> RewriteCommand.ReplaceRuns.fromMessage(m.getReplaceRuns());
             case QUEUE_REVISIT -> RewriteCommand.QueueRevisit.fromMessage(m.getQueueRevisit());
             case FINISH_REVISIT -> new RewriteCommand.FinishRevisit(Revisit.fromMessage(m.getFinishRevisit()));
+            case SET_QUOTA -> QuotaCommand.SetQuota.fromMessage(m.getSetQuota());
+            case CHARGE_BUCKET -> QuotaCommand.ChargeBucket.fromMessage(m.getChargeBucket());
+            case NOTE_CHARGED -> QuotaCommand.NoteCharged.fromMessage(m.getNoteCharged());
+            case REQUEST_GRANT -> QuotaCommand.RequestGrant.fromMessage(m.getRequestGrant());
+            case SET_ALLOWANCE -> SetAllowance.fromMessage(m.getSetAllowance());
             case COMMAND_NOT_SET -> throw new IllegalArgumentException("an unknown or empty command");
         };
     }
@@ -241,6 +252,10 @@ public final class MetadataCodec {
             case GET_BUCKET_BY_ID -> BucketQuery.GetBucketById.fromMessage(m.getGetBucketById());
             case FIND_RUNS -> FindRuns.fromMessage(m.getFindRuns());
             case LIST_REVISITS -> ListRevisits.fromMessage(m.getListRevisits());
+            case GET_QUOTA -> QuotaQuery.GetQuota.fromMessage(m.getGetQuota());
+            case FIND_QUOTA -> QuotaQuery.FindQuota.fromMessage(m.getFindQuota());
+            case LIST_QUOTAS -> QuotaQuery.ListQuotas.fromMessage(m.getListQuotas());
+            case GET_ALLOWANCES -> GetAllowances.fromMessage(m.getGetAllowances());
             case QUERY_NOT_SET -> throw new IllegalArgumentException("an unknown or empty query");
         };
     }
@@ -302,6 +317,8 @@ public final class MetadataCodec {
             case CONVERSIONS -> ConversionsReply.fromMessage(m.getConversions());
             case FOUND_RUNS -> FoundRuns.fromMessage(m.getFoundRuns());
             case REVISITS -> RevisitsReply.fromMessage(m.getRevisits());
+            case QUOTAS -> QuotasReply.fromMessage(m.getQuotas());
+            case ALLOWANCES -> AllowancesReply.fromMessage(m.getAllowances());
             case REPLY_NOT_SET -> throw new IllegalArgumentException("an unknown or empty reply");
         };
     }

@@ -65,6 +65,7 @@ public final class AdminCommand implements Callable<Integer> {
             OrphanCommand.class,
             JobCommand.class,
             ProfileCommand.class,
+            QuotaCommand.class,
             ProtectionCommand.class,
             TokenCommand.class,
             VolumeCommand.class,

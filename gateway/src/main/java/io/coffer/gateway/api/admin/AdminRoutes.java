@@ -7,6 +7,7 @@ import io.coffer.gateway.api.admin.identity.IdentityRoutes;
 import io.coffer.gateway.api.admin.inspect.InspectionRoutes;
 import io.coffer.gateway.api.admin.monitoring.MonitoringRoutes;
 import io.coffer.gateway.api.admin.profile.ProfileRoutes;
+import io.coffer.gateway.api.admin.quota.QuotaRoutes;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
@@ -30,6 +31,7 @@ final class AdminRoutes {
         routes.addAll(SessionRoutes.of(parts, routes));
         routes.addAll(StorageRoutes.of(parts, reach));
         routes.addAll(ProfileRoutes.of(parts, reach));
+        routes.addAll(QuotaRoutes.of(parts, reach));
         routes.addAll(HostRoutes.of(parts));
         routes.addAll(InspectionRoutes.of(parts, reach));
         routes.addAll(ClusterRoutes.of(parts));

@@ -188,6 +188,7 @@ public enum RequestError {
             "SignatureDoesNotMatch",
             403,
             "The request signature we calculated does not match the signature you provided. Check your key and signing method."),
+    QUOTA_EXCEEDED("QuotaExceeded", 403, "The request would exceed a quota."),
     SLOW_DOWN("SlowDown", 503, "Please reduce your request rate."),
     TOO_MANY_BUCKETS("TooManyBuckets", 400, "You have attempted to create more buckets than allowed"),
     TOO_MANY_PARTS(

@@ -27,6 +27,7 @@ public enum AlarmKind {
     VOLUMES_CROWDED(Severity.WARNING),
     DISK_NEARLY_FULL(Severity.WARNING),
     STORE_FULL_SOON(Severity.WARNING),
+    QUOTA_NEARLY_FULL(Severity.WARNING),
     BACKUP_OVERDUE(Severity.WARNING),
     BACKUP_FAILED(Severity.WARNING),
     ORPHANS_HELD(Severity.WARNING),

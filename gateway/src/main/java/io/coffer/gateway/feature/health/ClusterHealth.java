@@ -22,6 +22,7 @@ import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.placement.UsableSpace;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The only source of alarms. Requests survey the cluster themselves; metrics show the last survey, so a scrape never waits. Thread-safe. */
@@ -62,6 +64,7 @@ public final class ClusterHealth implements Measured {
             BackupJobs backups,
             CertificateInventory certificates,
             History history,
+            Supplier<List<QuotaUse>> quotasAtSoftLevel,
             InstantSource clock) {}
 
     /** @param findings empty if the metadata cannot be reached */
@@ -140,7 +143,8 @@ public final class ClusterHealth implements Measured {
                         disks,
                         UsableSpace.of(map, parts.policy()).free(),
                         parts.history().growthPerDay(),
-                        now));
+                        now),
+                parts.quotasAtSoftLevel().get());
         List<Alarm> alarms = findings.alarms();
         latest = alarms;
         return new Checked(alarms, Optional.of(findings));

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.repair.RepairOutlook;
 import io.coffer.gateway.feature.durability.Tolerance;
+import io.coffer.gateway.store.metadata.QuotaUse;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,7 +37,8 @@ public record Findings(
         HeldOrphans orphans,
         Map<Node, JobReport> jobs,
         List<KnownCertificate> certificates,
-        Capacity capacity) {
+        Capacity capacity,
+        List<QuotaUse> quotasAtSoftLevel) {
     /** The most urgent come first. */
     public List<Alarm> alarms() {
         return Stream.of(

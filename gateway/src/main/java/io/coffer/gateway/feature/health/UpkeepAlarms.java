@@ -7,10 +7,13 @@ import io.coffer.common.job.JobKind;
 import io.coffer.common.job.JobReport;
 import io.coffer.common.job.JobStatus;
 import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.metadata.quota.Quota;
+import io.coffer.common.metadata.quota.QuotaLimits;
+import io.coffer.gateway.store.metadata.QuotaUse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The alarms about backups, orphans, certificates, jobs and upgrades. */
+/** The alarms about backups, orphans, quotas, certificates, jobs and upgrades. */
 final class UpkeepAlarms {
     private final Findings found;
     private final List<Alarm> alarms = new ArrayList<>();
@@ -23,6 +26,7 @@ final class UpkeepAlarms {
         UpkeepAlarms rules = new UpkeepAlarms(found);
         rules.backups();
         rules.orphans();
+        found.quotasAtSoftLevel().forEach(rules::quota);
         found.certificates().forEach(rules::certificate);
         found.jobs().forEach(rules::jobs);
         rules.upgrade();
@@ -53,6 +57,17 @@ final class UpkeepAlarms {
                         .of(Wording.of(found.map(), disk), problem, remedy)
                         .at(disk));
             }
+        }
+    }
+
+    /** Customers cannot raise alarms for the operators, so only the quotas that an operator has set count. */
+    private void quota(QuotaUse use) {
+        Quota quota = use.quota();
+        if (quota.limits().setBy() == QuotaLimits.Authority.OPERATOR) {
+            alarms.add(AlarmKind.QUOTA_NEARLY_FULL.of(
+                    quota.holder().kind() + " " + quota.name(),
+                    "The use has reached " + quota.limits().softPercent() + " % of its quota.",
+                    "Raise the quota, or ask its users to delete data."));
         }
     }
 

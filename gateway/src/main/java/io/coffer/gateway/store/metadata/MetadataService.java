@@ -77,6 +77,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
     private final InstantSource idClock;
     private final Supplier<RandomGenerator> random;
     private final Duration deadline;
+    private final Allowances allowances;
     private final LongAdder repeats =
             metrics.counter("coffer.metadata.calls.repeated", "Calls to metadata groups that were retried");
     private final LongAdder unanswered =
@@ -97,6 +98,11 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
         this.idClock = () -> Instant.ofEpochMilli(client.birthMillis(clock.millis()));
         this.random = random;
         this.deadline = deadline;
+        this.allowances = new Allowances(this, clock);
+    }
+
+    public Allowances allowances() {
+        return allowances;
     }
 
     @Override
@@ -161,11 +167,14 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
         return routed(bucket, key, partition -> query(partition.group(), query.apply(ref(bucket, partition))));
     }
 
-    /** Commits a command in the group that holds the key. */
+    /** Commits a command in the group that holds the key, within the quotas of the bucket. */
     public <R extends Reply> R submit(
             Bucket bucket, String key, Function<PartitionRef, ? extends BucketGroupCommand<R>> command)
             throws RefusedException, RequestException {
-        return routed(bucket, key, partition -> submit(partition.group(), command.apply(ref(bucket, partition))));
+        return routed(
+                bucket,
+                key,
+                partition -> allowances.submit(bucket.id(), partition.group(), command.apply(ref(bucket, partition))));
     }
 
     /** Asks one group, without routing. */
@@ -373,7 +382,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
         }
     }
 
-    private static void pause(Duration pause) throws RequestException {
+    static void pause(Duration pause) throws RequestException {
         try {
             Thread.sleep(pause);
         } catch (InterruptedException e) {

@@ -20,6 +20,9 @@ public final class Refusals {
             case BUCKET_OWNED_BY_YOU -> new RequestException(RequestError.BUCKET_ALREADY_OWNED_BY_YOU);
             case BUCKET_NOT_EMPTY -> new RequestException(RequestError.BUCKET_NOT_EMPTY);
             case TOO_MANY_BUCKETS -> new RequestException(RequestError.TOO_MANY_BUCKETS);
+            case QUOTA_EXCEEDED -> new RequestException(RequestError.QUOTA_EXCEEDED, refused.detail());
+            case QUOTA_PROTECTED -> new RequestException(RequestError.ACCESS_DENIED, refused.detail());
+            case NO_ALLOWANCE -> new RequestException(RequestError.SLOW_DOWN);
             case OBJECT_LOCKED ->
                 new RequestException(
                         RequestError.ACCESS_DENIED, "Access Denied because object protected by object lock.");

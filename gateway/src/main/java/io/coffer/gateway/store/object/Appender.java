@@ -10,6 +10,7 @@ import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.AppendableObjects;
@@ -47,6 +48,8 @@ final class Appender {
             throws RequestException, IOException {
         long length = body.bytes().length();
         ingest.checkEarly(object, length);
+        Quantity added = new Quantity(length, 0);
+        metadata.allowances().checkEarly(object.bucket(), object.key(), added, () -> added);
         WriteCondition condition = rules.onlyAppendable() ? checkAppendable(object, rules) : object.condition();
         if (!rules.onlyAppendable() && length >= LONG_BODY && rules.offset() != AppendRules.ANYWHERE) {
             checkOffset(current(object), rules);

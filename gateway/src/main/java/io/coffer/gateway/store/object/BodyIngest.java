@@ -3,6 +3,7 @@ package io.coffer.gateway.store.object;
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectVersion;
@@ -10,9 +11,12 @@ import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.common.metadata.upload.ObjectPart;
 import io.coffer.common.metadata.upload.PartReply;
 import io.coffer.common.metadata.upload.Upload;
 import io.coffer.common.metadata.upload.UploadCommand;
+import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.WriteConditions;
@@ -50,7 +54,7 @@ final class BodyIngest {
     }
 
     /**
-     * Every object, part, append and copy passes here before its body is read or its first byte is stored. A limit on uploads belongs here.
+     * Every object, part, append and copy passes here before its body is read or its first byte is stored. A limit on the size of uploads belongs here.
      *
      * @param length of the bytes that the write adds; for a form upload, an upper bound
      * @param shared whether the bytes are stored already and only get another reference
@@ -72,6 +76,50 @@ final class BodyIngest {
     Target admit(NewPart part, long length, boolean shared) throws RequestException {
         Upload upload = part.upload();
         return admit(part.bucket(), upload.key(), length, shared, upload.attributes(), part.switches());
+    }
+
+    /** Refuses an object that certainly exceeds a quota. The version that it replaces makes room for it. */
+    void checkQuotas(NewObject object, long length) throws RequestException {
+        Bucket bucket = object.bucket();
+        Quantity most = new Quantity(length, 1);
+        metadata.allowances().checkEarly(bucket, object.key(), most, () -> {
+            ObjectVersion replaced = bucket.versioning() == Versioning.ENABLED ? null : nullVersion(object);
+            return replaced == null ? most : most.above(new Quantity(replaced.size(), 1));
+        });
+    }
+
+    private @Nullable ObjectVersion nullVersion(NewObject object) throws RequestException {
+        try {
+            return lookup.find(object.bucket(), object.key(), VersionSelector.NULL);
+        } catch (RequestException e) {
+            if (e.error() == RequestError.NO_SUCH_VERSION) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    /** The same for a part, which may replace one with its number. */
+    void checkQuotas(NewPart part, long length) throws RequestException {
+        Upload upload = part.upload();
+        metadata.allowances().checkEarly(part.bucket(), upload.key(), new Quantity(length, 0), () -> {
+            try {
+                long replaced = metadata
+                        .query(
+                                part.bucket(),
+                                upload.key(),
+                                partition -> new UploadQuery.ListParts(
+                                        partition, upload.key(), upload.id(), part.number() - 1, 1))
+                        .parts()
+                        .stream()
+                        .filter(found -> found.number() == part.number())
+                        .mapToLong(ObjectPart::size)
+                        .sum();
+                return new Quantity(Math.max(0, length - replaced), 0);
+            } catch (RefusedException e) {
+                throw ObjectErrors.refused(e, upload.key(), upload.id().toString());
+            }
+        });
     }
 
     /**

@@ -86,6 +86,7 @@ public final class MultipartUploads {
         Upload upload = part.upload();
         Optional<ChecksumAlgorithm> named = body.expected().algorithm();
         ChecksumAlgorithm algorithm = checksums.algorithmOfPart(upload, named.orElse(null));
+        ingest.checkQuotas(part, body.bytes().length());
         try {
             return ingest.receive(
                     ingest.admit(part, body.bytes().length(), false),

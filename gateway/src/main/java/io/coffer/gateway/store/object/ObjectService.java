@@ -161,6 +161,7 @@ public final class ObjectService {
         checksums.requireStorable(named);
         ChecksumAlgorithm algorithm = named == null ? ChecksumAlgorithm.DEFAULT : named;
         ingest.checkEarly(object, length);
+        ingest.checkQuotas(object, body.bytes().mayBeShorter() ? 0 : length);
         try {
             return ingest.receive(
                     ingest.admit(object, length, false),
@@ -190,6 +191,7 @@ public final class ObjectService {
         boolean slow = copies.readsBytes(copy);
         if (slow) {
             ingest.checkEarly(copy.target(), 0);
+            ingest.checkQuotas(copy.target(), copy.source().version().size());
         }
         return slow;
     }

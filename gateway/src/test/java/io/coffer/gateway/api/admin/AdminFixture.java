@@ -53,6 +53,8 @@ import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.inspect.Inspection;
+import io.coffer.gateway.feature.quota.QuotaSurvey;
+import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.extent.ChunkPlaces;
@@ -136,6 +138,8 @@ abstract class AdminFixture {
             () -> random);
 
     final History history = new History(metadata, new ClusterMapCache(metadata, clock), clock, new SecureRandom());
+    final Quotas quotas = new Quotas(metadata, new BucketService(metadata, new BucketCache(metadata, clock)));
+    final QuotaSurvey quotaSurvey = new QuotaSurvey(quotas);
     final ClusterHealth health = new ClusterHealth(new ClusterHealth.Parts(
             metadata,
             node -> this.nodesAnswer ? Optional.of(diskStatuses) : Optional.empty(),
@@ -144,6 +148,7 @@ abstract class AdminFixture {
             backups,
             new CertificateInventory(metadata, domains, () -> authority),
             history,
+            quotaSurvey::atSoftLevel,
             clock));
 
     final AdminService service = new AdminService(new AdminParts(
@@ -202,6 +207,7 @@ abstract class AdminFixture {
             backups,
             health,
             history,
+            quotas,
             new StoredBranding(metadata, clock),
             () -> notReady,
             () -> copied,

@@ -11,7 +11,9 @@ import io.coffer.common.metadata.account.AccountCommand.DeleteAccount;
 import io.coffer.common.metadata.account.AccountCommand.SetAccountEnabled;
 import io.coffer.common.metadata.account.AccountReply;
 import io.coffer.common.metadata.identity.Subjects;
+import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.quota.Ledgers;
 import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Rows;
@@ -79,6 +81,7 @@ public final class AccountRules {
         }
         AccessKeyRules.of(tx, c.id(), "").forEach(key -> AccessKeyRules.delete(tx, key));
         TenantRules.leave(tx, stored.account());
+        Ledgers.delete(tx, new QuotaHolder.OfAccount(c.id()));
         ChangeLog.note(tx, Subjects.ofAccount(c.id()));
         tx.delete(AccountRows.ACCOUNTS, AccountRows.account(c.id()));
         tx.delete(

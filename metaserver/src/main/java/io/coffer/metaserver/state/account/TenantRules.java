@@ -6,6 +6,8 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.Subjects;
+import io.coffer.common.metadata.quota.QuotaHolder;
+import io.coffer.metaserver.state.quota.Ledgers;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
 
@@ -33,6 +35,7 @@ public final class TenantRules {
         if (tx.first(AccountRows.ACCOUNT_INDEX, accounts, Keys.successor(accounts)) != null) {
             throw new RefusedException(Refusal.ENTITY_IN_USE, "it has accounts");
         }
+        Ledgers.delete(tx, new QuotaHolder.OfTenant(name));
         tx.delete(AccountRows.TENANTS, AccountRows.tenant(name));
     }
 
@@ -63,7 +66,7 @@ public final class TenantRules {
         }
     }
 
-    private static void require(Transaction tx, String name) throws RefusedException {
+    public static void require(Transaction tx, String name) throws RefusedException {
         if (tx.get(AccountRows.TENANTS, AccountRows.tenant(name)) == null) {
             throw new RefusedException(Refusal.NO_SUCH_ENTITY, "tenant " + name);
         }

@@ -132,9 +132,7 @@ public final class BucketQueries {
 
     public static Reply usage(Reader reader, GetUsage q) throws RefusedException {
         Partitions.require(reader, q.partition());
-        Usage usage =
-                reader.get(BucketRows.COUNTERS, Keys.partition(q.partition().partition()));
-        Usage known = usage == null ? Usage.NONE : usage;
+        Usage known = Usage.of(reader, q.partition().partition());
         return new UsageReply(
                 known.objects(),
                 known.versions(),

@@ -16,14 +16,18 @@ import io.coffer.common.metadata.bucket.BucketCommand.CreateBucket;
 import io.coffer.common.metadata.bucket.BucketCommand.FinishBucketDeletion;
 import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.bucket.BucketReply;
+import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PolicyChange;
+import io.coffer.common.metadata.quota.Quota;
+import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.account.AccountRules;
 import io.coffer.metaserver.state.account.StoredAccount;
 import io.coffer.metaserver.state.cluster.Allocators;
 import io.coffer.metaserver.state.cluster.ClusterRows;
+import io.coffer.metaserver.state.quota.Ledgers;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
@@ -64,12 +68,15 @@ public final class BucketRules {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "the account has just left its tenant");
         }
         StoredBucket existing = holderOfName(tx, c, owner.account().tenant());
+        List<Quota> quotas = QuotaRules.of(tx, owner.account());
+        BucketSettings settings = c.settings().withQuotas(QuotaRules.ids(quotas));
         if (existing != null) {
-            return createAgain(tx, existing, c, policy);
+            return createAgain(tx, existing, c, policy, settings);
         }
         if (owner.buckets() >= StateLimits.MAX_BUCKETS_PER_ACCOUNT) {
             throw new RefusedException(Refusal.TOO_MANY_BUCKETS);
         }
+        QuotaRules.requireRoomForBucket(tx, quotas);
         Allocators ids = Allocators.read(tx).nextBucket();
         tx.put(ClusterRows.ALLOCATORS, ClusterRows.ALLOCATORS_ROW, ids);
         Bucket bucket = new Bucket(
@@ -81,7 +88,7 @@ public final class BucketRules {
                 Bucket.State.CREATING,
                 policy,
                 List.of(new Partition(ids.partition(), "", "", groupOf(tx, ids.bucket()), 1)),
-                c.settings().asFirst(),
+                settings.asFirst(),
                 c.tenant(),
                 c.anyCase());
         put(tx, new StoredBucket(bucket, c.foldedName()));
@@ -125,7 +132,8 @@ public final class BucketRules {
     }
 
     /** A creation that was interrupted goes on, with the policy and the settings that this one asks for: its partitions may have other settings. */
-    private static Reply createAgain(Transaction tx, StoredBucket existing, CreateBucket c, String policy)
+    private static Reply createAgain(
+            Transaction tx, StoredBucket existing, CreateBucket c, String policy, BucketSettings settings)
             throws RefusedException {
         Bucket bucket = existing.bucket();
         if (!bucket.owner().equals(c.owner())) {
@@ -135,8 +143,8 @@ public final class BucketRules {
             throw new RefusedException(Refusal.BUCKET_OWNED_BY_YOU);
         }
         Bucket changed = bucket.withPolicy(policy);
-        if (!bucket.settings().sameAs(c.settings())) {
-            changed = changed.withSettings(c.settings().after(bucket.settings()));
+        if (!bucket.settings().sameAs(settings)) {
+            changed = changed.withSettings(settings.after(bucket.settings()));
         }
         if (!changed.equals(bucket)) {
             put(tx, new StoredBucket(changed, existing.foldedName()));
@@ -146,14 +154,17 @@ public final class BucketRules {
 
     /** Buckets take the groups by turns. */
     private static GroupId groupOf(Transaction tx, BucketId bucket) {
+        List<GroupId> groups = groups(tx);
+        return groups.get((int) Long.remainderUnsigned(bucket.value(), groups.size()));
+    }
+
+    static List<GroupId> groups(Transaction tx) {
         List<GroupId> groups = tx.all(ClusterRows.GROUPS, Keys.letter('g')).stream()
                 .map(MetadataGroup::id)
                 .filter(group -> !group.isSystem())
                 .sorted()
                 .toList();
-        return groups.isEmpty()
-                ? GroupId.ONLY_BUCKETS
-                : groups.get((int) Long.remainderUnsigned(bucket.value(), groups.size()));
+        return groups.isEmpty() ? List.of(GroupId.ONLY_BUCKETS) : groups;
     }
 
     static Reply activate(Transaction tx, ActivateBucket c) throws RefusedException {
@@ -194,6 +205,7 @@ public final class BucketRules {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "nobody is deleting the bucket");
         }
         BucketSettingRules.deleteAll(tx, bucket);
+        Ledgers.delete(tx, new QuotaHolder.OfBucket(bucket.id()));
         tx.delete(BucketRows.PURGES, BucketRows.purge(bucket.id()));
         if (!bucket.policyChange().equals(PolicyChange.NONE)) {
             tx.delete(BucketRows.CONVERSIONS, BucketRows.conversion(bucket.id()));

@@ -10,9 +10,11 @@ import io.coffer.common.metadata.bucket.PartitionCommand.ClosePartition;
 import io.coffer.common.metadata.bucket.PartitionCommand.OpenPartition;
 import io.coffer.common.metadata.bucket.PartitionCommand.ReopenPartition;
 import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.ReleaseTask;
+import io.coffer.metaserver.state.quota.AllowanceRules;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
 
@@ -64,6 +66,9 @@ public final class PartitionRules {
 
     private static void takeSettings(Transaction tx, byte[] row, StoredPartition stored, PartitionSettings settings) {
         if (settings.revision() > stored.settings().revision()) {
+            Quantity used = Usage.of(tx, stored.partition().id()).quantity();
+            AllowanceRules.count(tx, stored.settings().quotas(), Quantity.ZERO.minus(used));
+            AllowanceRules.count(tx, settings.quotas(), used);
             tx.put(BucketRows.PARTITIONS, row, stored.withSettings(settings));
         }
     }
@@ -92,7 +97,7 @@ public final class PartitionRules {
         byte[] row = Keys.partition(stored.partition().id());
         Usage usage = tx.get(BucketRows.COUNTERS, row);
         if (usage != null && usage.uploads() > 0) {
-            tx.put(BucketRows.COUNTERS, row, usage.withoutUploads());
+            PartitionScope.ofClosed(tx, stamp, stored).count(Usage::withoutUploads);
             ReclaimQueue.add(
                     tx, new ReleaseTask.PartitionUploads(stored.partition().id()), stamp.nowMillis());
         }

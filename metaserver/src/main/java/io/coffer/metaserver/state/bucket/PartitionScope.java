@@ -7,8 +7,10 @@ import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
+import io.coffer.metaserver.state.quota.AllowanceRules;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** The context of a command within one partition: the transaction, the time, the partition and its counters. */
@@ -79,6 +81,12 @@ public final class PartitionScope {
     }
 
     public void count(UnaryOperator<Usage> change) {
-        tx.put(BucketRows.COUNTERS, counterRow, change.apply(usage()));
+        Usage before = usage();
+        Usage after = change.apply(before);
+        tx.put(BucketRows.COUNTERS, counterRow, after);
+        List<Long> quotas = partition.settings().quotas();
+        if (!quotas.isEmpty()) {
+            AllowanceRules.count(tx, quotas, after.quantity().minus(before.quantity()));
+        }
     }
 }

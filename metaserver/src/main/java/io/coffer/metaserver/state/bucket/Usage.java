@@ -1,6 +1,11 @@
 package io.coffer.metaserver.state.bucket;
 
+import io.coffer.common.id.PartitionId;
+import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.metaserver.store.Keys;
+import io.coffer.metaserver.store.Reader;
 import io.coffer.proto.metadata.RowMessages;
+import java.util.Objects;
 
 /**
  * Exact counters of a partition.
@@ -57,6 +62,16 @@ public record Usage(
 
     public Usage withoutUploads() {
         return new Usage(objects, versions, deleteMarkers, 0, versionBytes, 0);
+    }
+
+    /** The use that quotas count. An upload counts as an object from its start, so that no quota refuses its completion. */
+    public Quantity quantity() {
+        return new Quantity(versionBytes + uploadBytes, versions + uploads);
+    }
+
+    /** The counters of a partition. */
+    public static Usage of(Reader reader, PartitionId partition) {
+        return Objects.requireNonNullElse(reader.get(BucketRows.COUNTERS, Keys.partition(partition)), NONE);
     }
 
     RowMessages.CountersRow toRow() {

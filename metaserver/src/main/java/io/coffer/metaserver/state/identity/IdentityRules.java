@@ -4,21 +4,24 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.account.AccessKey;
+import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.User;
+import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.account.AccessKeyRules;
 import io.coffer.metaserver.state.account.AccountRules;
 import io.coffer.metaserver.state.account.TenantRules;
 import io.coffer.metaserver.state.bucket.BucketRules;
+import io.coffer.metaserver.state.quota.Ledgers;
 import io.coffer.metaserver.store.Transaction;
 
 /** Passes each command about identities to its rules. */
 public final class IdentityRules {
     private IdentityRules() {}
 
-    public static Reply apply(Transaction tx, IdentityCommand command) throws RefusedException {
+    public static Reply apply(Transaction tx, Stamp stamp, IdentityCommand command) throws RefusedException {
         switch (command) {
             case IdentityCommand.PutEntity c -> EntityRules.put(tx, c.entity());
             case IdentityCommand.DeleteEntity c -> EntityRules.delete(tx, c);
@@ -26,7 +29,7 @@ public final class IdentityRules {
             case IdentityCommand.NoteKeyUses c -> AccessKeyRules.noteUses(tx, c.uses());
             case IdentityCommand.PutTenant c -> TenantRules.put(tx, c);
             case IdentityCommand.DeleteTenant c -> TenantRules.delete(tx, c.name());
-            case IdentityCommand.SetAccountTenant c -> moveAccount(tx, c);
+            case IdentityCommand.SetAccountTenant c -> moveAccount(tx, stamp, c);
         }
         return Reply.DONE;
     }
@@ -42,8 +45,10 @@ public final class IdentityRules {
     }
 
     /** Administrators would come to look after another tenant by a move, so their account cannot move. */
-    private static void moveAccount(Transaction tx, IdentityCommand.SetAccountTenant c) throws RefusedException {
-        if (AccountRules.require(tx, c.account()).account().tenant().equals(c.tenant())) {
+    private static void moveAccount(Transaction tx, Stamp stamp, IdentityCommand.SetAccountTenant c)
+            throws RefusedException {
+        Account account = AccountRules.require(tx, c.account()).account();
+        if (account.tenant().equals(c.tenant())) {
             return;
         }
         if (EntityRules.count(tx, IdentityRows.list(c.account(), EntityKind.USER, IdentityQuery.OPERATORS)) > 0) {
@@ -52,6 +57,7 @@ public final class IdentityRules {
                     "the account has users with an operator's role: take those roles away first");
         }
         BucketRules.requireNoneInTenant(tx, c.account());
+        Ledgers.accountMoves(tx, stamp, account, c.tenant());
         TenantRules.move(tx, c.account(), c.tenant());
     }
 }

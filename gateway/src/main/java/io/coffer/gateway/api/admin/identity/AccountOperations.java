@@ -6,6 +6,7 @@ import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.identity.Entity;
+import io.coffer.common.metadata.identity.EntityInfo;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.Group;
 import io.coffer.common.metadata.identity.IdentityQuery;
@@ -13,6 +14,7 @@ import io.coffer.common.metadata.identity.ManagedPolicy;
 import io.coffer.common.metadata.identity.OpenIdProvider;
 import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.User;
+import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Identities;
@@ -24,6 +26,7 @@ import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.admin.route.Suspensions;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.store.object.BucketService;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +50,7 @@ final class AccountOperations {
     private final BucketService buckets;
     private final AccountKeys accounts;
     private final Identities identities;
+    private final Quotas quotas;
     private final Suspensions suspensions;
     private final AdminScopeCheck reach;
 
@@ -54,6 +58,7 @@ final class AccountOperations {
         this.buckets = parts.buckets();
         this.accounts = parts.accounts();
         this.identities = parts.identities();
+        this.quotas = parts.quotas();
         this.suspensions = new Suspensions(parts);
         this.reach = reach;
     }
@@ -124,7 +129,7 @@ final class AccountOperations {
         return account;
     }
 
-    void move(AdminRequest request) throws AdminException, RequestException {
+    void move(AdminRequest request) throws AdminException, RefusedException, RequestException {
         Account account = reach.account(request);
         if (!request.has("tenant")) {
             throw AdminException.invalid("'tenant' is missing");
@@ -141,6 +146,8 @@ final class AccountOperations {
                     "users of the account administer its tenant, and would administer the new one: take their role away first ('user list --operators' shows them)");
         }
         identities.tenants().move(account.id(), tenant);
+        quotas.enforce(new QuotaHolder.OfAccount(account.id()));
+        quotas.enforce(new QuotaHolder.OfTenant(EntityInfo.fold(tenant)));
     }
 
     void delete(AdminRequest request) throws AdminException, RefusedException, RequestException {

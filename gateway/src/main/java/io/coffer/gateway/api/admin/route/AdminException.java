@@ -74,7 +74,13 @@ public final class AdminException extends Exception {
                                 + "' has another definition, and a policy never changes: choose another name");
             case POLICY_IN_USE ->
                 new AdminException(409, "PolicyInUse", "the protection policy is in use: " + refused.detail());
-            case NO_SUCH_ENTITY, ENTITY_EXISTS, ENTITY_IN_USE, TOO_MANY_KEYS -> {
+            case NO_SUCH_ENTITY,
+                    ENTITY_EXISTS,
+                    ENTITY_IN_USE,
+                    TOO_MANY_KEYS,
+                    QUOTA_EXCEEDED,
+                    QUOTA_PROTECTED,
+                    NO_ALLOWANCE -> {
                 RequestException why = Refusals.toS3(refused);
                 yield new AdminException(why.error().status(), why.error().code(), String.valueOf(why.getMessage()));
             }

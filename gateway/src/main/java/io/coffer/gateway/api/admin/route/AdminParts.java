@@ -21,6 +21,7 @@ import io.coffer.gateway.feature.domain.Domains;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.inspect.Inspection;
+import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.kms.KeyStore;
@@ -74,6 +75,7 @@ public record AdminParts(
         BackupJobs backups,
         ClusterHealth health,
         History history,
+        Quotas quotas,
         StoredBranding branding,
         Supplier<Optional<String>> readiness,
         BooleanSupplier copied,

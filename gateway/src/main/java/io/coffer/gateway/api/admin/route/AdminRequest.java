@@ -171,6 +171,18 @@ public final class AdminRequest {
         return value.asInt(0);
     }
 
+    /** A whole number of the body that may need 63 bits. */
+    public long amount(String name, long ifMissing) throws AdminException {
+        JsonNode value = member(name);
+        if (value.isMissingNode()) {
+            return ifMissing;
+        }
+        if (!value.isIntegralNumber() || !value.canConvertToLong() || value.asLong() < 0) {
+            throw AdminException.invalid("'" + name + "' must be a whole number that is not negative");
+        }
+        return value.asLong();
+    }
+
     private JsonNode member(String name) {
         requireDeclared(route.body(), name);
         return body.hasNonNull(name) ? body.path(name) : JsonMapper.shared().missingNode();

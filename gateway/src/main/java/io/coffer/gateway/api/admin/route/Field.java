@@ -11,6 +11,8 @@ public record Field(String name, Type type, boolean required, boolean audited, S
         TEXT,
         FLAG,
         COUNT,
+        /** A count that may need 63 bits. */
+        AMOUNT,
         DOCUMENT,
         TEXTS,
         /** A parameter of the query that may be repeated. */
@@ -27,6 +29,10 @@ public record Field(String name, Type type, boolean required, boolean audited, S
 
     public static Field count(String name, String meaning) {
         return new Field(name, Type.COUNT, false, true, meaning);
+    }
+
+    public static Field amount(String name, String meaning) {
+        return new Field(name, Type.AMOUNT, false, true, meaning);
     }
 
     public static Field document(String name, String meaning) {

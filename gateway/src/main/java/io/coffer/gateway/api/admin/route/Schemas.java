@@ -103,6 +103,7 @@ final class Schemas {
         ObjectNode schema = switch (field.type()) {
             case TEXT -> typed("string");
             case FLAG -> typed("boolean");
+            case AMOUNT -> typed("integer").put("format", "int64").put("minimum", 0);
             case COUNT -> typed("integer").put("minimum", 0);
             case NAMES -> array(typed("string"));
             case TEXTS -> typed("object").set("additionalProperties", typed("string"));

@@ -1,0 +1,35 @@
+package io.coffer.common.metadata.quota;
+
+import io.coffer.common.id.GroupId;
+import io.coffer.proto.metadata.QuotaMessages;
+
+/**
+ * The system group's record of one bucket group's allowance.
+ *
+ * @param granted the total of all grants, which only rises
+ * @param recalled the allowance just after a recall
+ * @param epoch the quota's epoch before that recall; 0 if there was none
+ */
+public record LedgerEntry(GroupId group, Quantity granted, Allowance recalled, long epoch) {
+    /** The most that the group can use without another grant. */
+    public Quantity committed() {
+        return recalled.used().plus(granted.minus(recalled.received()));
+    }
+
+    public QuotaMessages.LedgerEntry toMessage() {
+        return QuotaMessages.LedgerEntry.newBuilder()
+                .setGroup(group.value())
+                .setGranted(granted.toMessage())
+                .setRecalled(recalled.toMessage())
+                .setEpoch(epoch)
+                .build();
+    }
+
+    public static LedgerEntry fromMessage(QuotaMessages.LedgerEntry m) {
+        return new LedgerEntry(
+                new GroupId(m.getGroup()),
+                Quantity.fromMessage(m.getGranted()),
+                Allowance.fromMessage(m.getRecalled()),
+                m.getEpoch());
+    }
+}

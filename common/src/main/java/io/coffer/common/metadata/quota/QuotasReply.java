@@ -1,0 +1,30 @@
+package io.coffer.common.metadata.quota;
+
+import io.coffer.common.codec.Messages;
+import io.coffer.common.metadata.Reply;
+import io.coffer.proto.metadata.QuotaMessages;
+import io.coffer.proto.metadata.ReplyMessages;
+import java.util.List;
+import java.util.Optional;
+
+/** Quotas, in the order of their ids. */
+public record QuotasReply(List<Counted> quotas) implements Reply {
+    /** @param buckets the holder's number of buckets if the quota limits it, and otherwise 0 */
+    public record Counted(Quota quota, long buckets) {}
+
+    public Optional<Quota> first() {
+        return quotas.stream().map(Counted::quota).findFirst();
+    }
+
+    @Override
+    public void writeTo(ReplyMessages.Reply.Builder envelope) {
+        QuotaMessages.QuotasReply.Builder m = envelope.getQuotasBuilder();
+        quotas.forEach(
+                one -> m.addQuotasBuilder().setQuota(one.quota.toMessage()).setBuckets(one.buckets));
+    }
+
+    public static QuotasReply fromMessage(QuotaMessages.QuotasReply m) {
+        return new QuotasReply(Messages.map(
+                m.getQuotasList(), one -> new Counted(Quota.fromMessage(one.getQuota()), one.getBuckets())));
+    }
+}

@@ -1,0 +1,59 @@
+package io.coffer.gateway.api.admin.quota;
+
+import io.coffer.common.metadata.quota.QuotaLimits;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.store.metadata.QuotaUse;
+import org.jspecify.annotations.Nullable;
+
+/** A quota with its use. */
+record ListedQuota(
+        @Meaning("tenant, account or bucket.") String kind,
+        String name,
+
+        @Meaning("The limit on bytes; null for none.") @Nullable
+        Long bytes,
+
+        @Meaning("The bytes of all versions and uploaded parts.")
+        long usedBytes,
+
+        @Meaning("The limit on objects; null for none.") @Nullable
+        Long objects,
+
+        @Meaning("All versions except delete markers, and the uploads in progress.")
+        long usedObjects,
+
+        @Meaning("The limit on buckets; null for none.") @Nullable
+        Long buckets,
+
+        @Meaning("Null without a limit on buckets.") @Nullable
+        Long usedBuckets,
+
+        @Meaning("The share of any limit from which the state is WARNING; 0 for none.")
+        int softPercent,
+
+        @Meaning("OK, WARNING at the soft level, or FULL at a limit.")
+        String state,
+
+        @Meaning("The lowest authority that may change the quota.")
+        QuotaLimits.Authority setBy) {
+
+    static ListedQuota of(QuotaUse use) {
+        QuotaLimits limits = use.quota().limits();
+        return new ListedQuota(
+                use.quota().holder().kind(),
+                use.quota().name(),
+                limit(limits.stored().bytes()),
+                use.used().bytes(),
+                limit(limits.stored().objects()),
+                use.used().objects(),
+                limit(limits.buckets()),
+                limits.buckets() == QuotaLimits.UNLIMITED ? null : use.buckets(),
+                limits.softPercent(),
+                use.isFull() ? "FULL" : use.isAtSoftLevel() ? "WARNING" : "OK",
+                limits.setBy());
+    }
+
+    private static @Nullable Long limit(long value) {
+        return value == QuotaLimits.UNLIMITED ? null : value;
+    }
+}

@@ -1,0 +1,87 @@
+package io.coffer.gateway.feature.quota;
+
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.Step;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.quota.QuotaLimits;
+import io.coffer.common.metadata.quota.QuotasReply;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.GatewayShare;
+import io.coffer.gateway.store.metadata.QuotaUse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+
+/** Reads the use of all quotas for metrics and alarms, less often the more there are, and finishes the changes that a gateway has left. */
+public final class QuotaSurvey implements Measured {
+    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(15);
+    private static final Duration PAUSE_PER_QUOTA = Duration.ofMillis(3);
+
+    private final MetricSet metrics = new MetricSet();
+    private final Quotas quotas;
+    private volatile List<QuotaUse> latest = List.of();
+
+    public QuotaSurvey(Quotas quotas) {
+        this.quotas = quotas;
+        metrics.onScrape(scrape -> latest.forEach(use -> {
+            QuotaLimits limits = use.quota().limits();
+            export(scrape, use, "bytes", limits.stored().bytes(), use.used().bytes());
+            export(scrape, use, "objects", limits.stored().objects(), use.used().objects());
+            export(scrape, use, "buckets", limits.buckets(), use.buckets());
+        }));
+    }
+
+    private static void export(MetricSet scrape, QuotaUse use, String resource, long limit, long used) {
+        if (limit != QuotaLimits.UNLIMITED) {
+            MetricSet series = scrape.labelled(
+                    "kind", use.quota().holder().kind(), "name", use.quota().name(), "resource", resource);
+            series.gauge("coffer.quota.limit", "A limit of a quota", () -> limit);
+            series.gauge("coffer.quota.used", "The use that counts towards that limit", () -> used);
+        }
+    }
+
+    public Job job(GatewayShare.Source share) {
+        Step step = () -> {
+            run(share.get());
+            return Step.Progress.DONE;
+        };
+        return Job.of(
+                        JobKind.QUOTAS,
+                        step,
+                        () -> Duration.ZERO,
+                        () -> SHORTEST_PAUSE.plus(PAUSE_PER_QUOTA.multipliedBy(latest.size())))
+                .abandonedAfter(Duration.ZERO);
+    }
+
+    /** @param isOwn tells by its id whether this gateway finishes the change of a quota */
+    public void run(LongPredicate isOwn) throws RefusedException, RequestException {
+        List<QuotaUse> all = new ArrayList<>();
+        long after = 0;
+        do {
+            QuotasReply page = quotas.page(after, Query.MAX_PAGE);
+            for (QuotasReply.Counted one : page.quotas()) {
+                quotas.enforce(Optional.of(one.quota()).filter(quota -> isOwn.test(quota.id())));
+            }
+            Quotas.Listed listed = quotas.listed(page, Query.MAX_PAGE);
+            all.addAll(listed.quotas());
+            after = listed.next();
+        } while (after != 0);
+        latest = all;
+    }
+
+    /** The quotas that had reached their soft level at the last survey. */
+    public List<QuotaUse> atSoftLevel() {
+        return latest.stream().filter(QuotaUse::isAtSoftLevel).toList();
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return metrics;
+    }
+}

@@ -1,0 +1,154 @@
+package io.coffer.gateway.feature.quota;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketsReply;
+import io.coffer.common.metadata.identity.IdentityQuery;
+import io.coffer.common.metadata.quota.LedgerEntry;
+import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.common.metadata.quota.Quota;
+import io.coffer.common.metadata.quota.QuotaCommand;
+import io.coffer.common.metadata.quota.QuotaHolder;
+import io.coffer.common.metadata.quota.QuotaLimits;
+import io.coffer.common.metadata.quota.QuotaQuery;
+import io.coffer.common.metadata.quota.QuotasReply;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.QuotaUse;
+import io.coffer.gateway.store.object.BucketService;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/** Sets and reads quotas for every protocol. The caller has authorised the sender. Thread-safe; blocks. */
+public final class Quotas {
+    /** The buckets that are charged at the same time. */
+    private static final int BUCKETS_PER_PAGE = 64;
+
+    private final MetadataService metadata;
+    private final BucketService buckets;
+
+    /** @param next the id after which the next page begins; 0 after the last page */
+    public record Listed(List<QuotaUse> quotas, long next) {}
+
+    public Quotas(MetadataService metadata, BucketService buckets) {
+        this.metadata = metadata;
+        this.buckets = buckets;
+    }
+
+    /** Replaces a holder's limits. They hold for every write when this returns. QUOTA_PROTECTED, VERSION_TOO_LOW. */
+    public void set(QuotaHolder holder, QuotaLimits limits) throws RefusedException, RequestException {
+        enforce(metadata.submit(new QuotaCommand.SetQuota(holder, limits)).first());
+    }
+
+    /** Finishes the change of a holder's quota that the move of an account has begun. */
+    public void enforce(QuotaHolder holder) throws RefusedException, RequestException {
+        enforce(ask(new QuotaQuery.FindQuota(holder)).first());
+    }
+
+    /** Charges the holder's buckets and recalls its allowances, as far as that is still to do. Every step may be repeated. */
+    void enforce(Optional<Quota> found) throws RefusedException, RequestException {
+        Optional<Quota> quota = found;
+        while (quota.isPresent() && !(quota.get().charged() && quota.get().isRecalled())) {
+            quota = nextStep(quota.get()).first();
+        }
+    }
+
+    private QuotasReply nextStep(Quota quota) throws RefusedException, RequestException {
+        if (quota.charged()) {
+            List<LedgerEntry> recalls = metadata.allowances().recall(quota);
+            return metadata.submit(new QuotaCommand.RequestGrant(
+                    quota.id(), recalls, recalls.getFirst().group(), Quantity.ZERO));
+        }
+        switch (quota.holder()) {
+            case QuotaHolder.OfBucket(BucketId bucket) -> metadata.allowances().charge(bucket);
+            case QuotaHolder.OfAccount(AccountId account) -> chargeBuckets(account);
+            case QuotaHolder.OfTenant(String tenant) -> chargeAccounts(tenant);
+        }
+        return metadata.submit(new QuotaCommand.NoteCharged(quota.id(), quota.epoch()));
+    }
+
+    private void chargeAccounts(String tenant) throws RefusedException, RequestException {
+        List<Account> page = List.of();
+        do {
+            String after = page.isEmpty() ? "" : page.getLast().name();
+            page = metadata.query(new IdentityQuery.PageAccounts(tenant, after, Query.MAX_PAGE))
+                    .accounts();
+            for (Account account : page) {
+                chargeBuckets(account.id());
+            }
+        } while (!page.isEmpty());
+    }
+
+    private void chargeBuckets(AccountId owner) throws RefusedException, RequestException {
+        BucketsReply page = new BucketsReply(List.of(), true);
+        while (page.truncated()) {
+            String after =
+                    page.buckets().isEmpty() ? "" : page.buckets().getLast().qualifiedName();
+            page = buckets.list(owner, "", after, "", BUCKETS_PER_PAGE);
+            charge(page.buckets());
+        }
+    }
+
+    private void charge(List<Bucket> page) throws RefusedException, RequestException {
+        List<Future<Bucket>> charges = new ArrayList<>();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Bucket bucket : page) {
+                charges.add(threads.submit(() -> {
+                    metadata.allowances().charge(bucket.id());
+                    return bucket;
+                }));
+            }
+        }
+        for (Future<Bucket> charge : charges) {
+            if (charge.state() != Future.State.SUCCESS) {
+                switch (charge.exceptionNow()) {
+                    case RefusedException e -> throw e;
+                    case RequestException e -> throw e;
+                    case Throwable e -> throw new IllegalStateException("a bucket could not be charged", e);
+                }
+            }
+        }
+    }
+
+    /** A holder's quota; empty if it has none. */
+    public Optional<QuotaUse> find(QuotaHolder holder) throws RefusedException, RequestException {
+        return limiting(ask(new QuotaQuery.FindQuota(holder))).stream().findFirst();
+    }
+
+    /** A page of all quotas, with the oldest first. */
+    public Listed list(long after, int limit) throws RefusedException, RequestException {
+        return listed(page(after, limit), limit);
+    }
+
+    QuotasReply page(long after, int limit) throws RefusedException, RequestException {
+        return ask(new QuotaQuery.ListQuotas(after, limit));
+    }
+
+    Listed listed(QuotasReply page, int limit) throws RefusedException, RequestException {
+        return new Listed(
+                limiting(page),
+                page.quotas().size() < limit
+                        ? 0
+                        : page.quotas().getLast().quota().id());
+    }
+
+    /** Leaves out the quotas that are being removed. */
+    private List<QuotaUse> limiting(QuotasReply quotas) throws RefusedException, RequestException {
+        return metadata.allowances().uses(quotas).stream()
+                .filter(use -> !use.quota().limits().isUnlimited())
+                .toList();
+    }
+
+    private QuotasReply ask(QuotaQuery query) throws RefusedException, RequestException {
+        return metadata.hasReached(KnownVersions.DISK_FAULTS) ? metadata.query(query) : new QuotasReply(List.of());
+    }
+}

@@ -1,0 +1,213 @@
+package io.coffer.gateway.store.metadata;
+
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.Command;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.common.metadata.quota.Allowance;
+import io.coffer.common.metadata.quota.GetAllowances;
+import io.coffer.common.metadata.quota.LedgerEntry;
+import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.common.metadata.quota.Quota;
+import io.coffer.common.metadata.quota.QuotaCommand;
+import io.coffer.common.metadata.quota.QuotaQuery;
+import io.coffer.common.metadata.quota.QuotasReply;
+import io.coffer.common.metadata.quota.SetAllowance;
+import io.coffer.common.metadata.quota.Shortfall;
+import io.coffer.gateway.core.cache.Recent;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Moves room from the ledgers of quotas to the bucket groups and back, and reads their use. Thread-safe; blocks. */
+public final class Allowances {
+    /** How often a commit is tried while other writers take the room that was granted. */
+    private static final int MAX_ATTEMPTS = 64;
+
+    private static final int UNPAUSED_ATTEMPTS = 4;
+    private static final int MAX_PAUSE_MILLIS = 50;
+
+    private final MetadataService metadata;
+    private final Recent<Place, Allowance> recent;
+
+    private record Place(long quota, GroupId group) {}
+
+    /** Computes the net growth of a write, which may take a lookup. */
+    @FunctionalInterface
+    public interface Growth {
+        Quantity get() throws RequestException;
+    }
+
+    Allowances(MetadataService metadata, InstantSource clock) {
+        this.metadata = metadata;
+        this.recent = new Recent<>(clock);
+    }
+
+    /** Commits a command, and first fetches the grants that its group lacks for it. QUOTA_EXCEEDED. */
+    <R extends Reply> R submit(BucketId bucket, GroupId group, Command<R> command)
+            throws RefusedException, RequestException {
+        for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
+            try {
+                return metadata.submit(group, command);
+            } catch (RefusedException e) {
+                if (e.refusal() != Refusal.NO_ALLOWANCE) {
+                    throw e;
+                }
+                if (attempt > UNPAUSED_ATTEMPTS) {
+                    // Writers in different groups may be recalling the last room from one another.
+                    MetadataService.pause(
+                            Duration.ofMillis(ThreadLocalRandom.current().nextInt(MAX_PAUSE_MILLIS)));
+                }
+                refill(bucket, group, Shortfall.of(e));
+            }
+        }
+        throw new RequestException(RequestError.SLOW_DOWN);
+    }
+
+    private void refill(BucketId bucket, GroupId group, Shortfall shortfall) throws RefusedException, RequestException {
+        QuotasReply found = metadata.query(new QuotaQuery.GetQuota(shortfall.quota()));
+        Quota quota = found.first().orElse(null);
+        if (quota == null) {
+            charge(bucket);
+            return;
+        }
+        Quantity wanted = shortfall.wanted();
+        Quantity need = wanted.above(quota.entry(group).granted());
+        if (!need.equals(Quantity.ZERO)) {
+            quota = quota.with(quota.entry(group));
+            List<LedgerEntry> recalls = List.of();
+            if (!quota.isRecalled() || !quota.free().covers(need)) {
+                uses(found).getFirst().requireRoom(shortfall.growth());
+                recalls = recall(quota);
+                wanted = recalls.stream()
+                        .filter(entry -> entry.group().equals(group))
+                        .map(entry -> entry.recalled().received())
+                        .reduce(shortfall.growth(), Quantity::plus);
+            }
+            quota = metadata.submit(new QuotaCommand.RequestGrant(quota.id(), recalls, group, wanted))
+                    .first()
+                    .orElse(quota);
+        }
+        metadata.submit(group, new SetAllowance(quota.id(), quota.entry(group).granted(), false));
+        recent.forget(new Place(quota.id(), group));
+    }
+
+    /** Takes the room of all groups away. The ledger learns of it from the returned entries. */
+    public List<LedgerEntry> recall(Quota quota) throws RefusedException, RequestException {
+        List<LedgerEntry> recalls = new ArrayList<>();
+        for (LedgerEntry entry : quota.ledger()) {
+            Allowance recalled = metadata.submit(entry.group(), new SetAllowance(quota.id(), entry.granted(), true))
+                    .allowances()
+                    .getFirst();
+            recalls.add(new LedgerEntry(entry.group(), entry.granted(), recalled, quota.epoch()));
+            recent.forget(new Place(quota.id(), entry.group()));
+        }
+        return recalls;
+    }
+
+    /** Tells the partitions of a bucket the quotas that they count towards now. A bucket that is gone needs nothing. */
+    public void charge(BucketId id) throws RefusedException, RequestException {
+        try {
+            Bucket bucket = metadata.submit(new QuotaCommand.ChargeBucket(id)).bucket();
+            if (!bucket.settings().isPending()) {
+                return;
+            }
+            PartitionSettings settings = bucket.settings().partition();
+            for (Partition partition : bucket.partitions()) {
+                // The creator of a new bucket may still be about to open its partitions with older settings.
+                metadata.submit(
+                        partition.group(),
+                        bucket.state() == Bucket.State.CREATING
+                                ? new PartitionCommand.OpenPartition(id, partition, settings)
+                                : new PartitionCommand.ApplySettings(id, partition.id(), settings));
+            }
+            metadata.submit(new BucketCommand.NoteSettingsApplied(id, settings.revision()));
+        } catch (RefusedException e) {
+            if (e.refusal() != Refusal.NO_SUCH_BUCKET && e.refusal() != Refusal.WRONG_PARTITION) {
+                throw e;
+            }
+        }
+    }
+
+    /** Reads the use of quotas with one query for each group. */
+    public List<QuotaUse> uses(QuotasReply quotas) throws RefusedException, RequestException {
+        Map<GroupId, List<Long>> byGroup = new HashMap<>();
+        for (QuotasReply.Counted one : quotas.quotas()) {
+            one.quota()
+                    .ledger()
+                    .forEach(entry -> byGroup.computeIfAbsent(entry.group(), _ -> new ArrayList<>())
+                            .add(one.quota().id()));
+        }
+        Map<Long, Quantity> used = new HashMap<>();
+        for (Map.Entry<GroupId, List<Long>> group : byGroup.entrySet()) {
+            List<Allowance> allowances = metadata.query(group.getKey(), new GetAllowances(group.getValue()))
+                    .allowances();
+            for (int i = 0; i < allowances.size(); i++) {
+                used.merge(group.getValue().get(i), allowances.get(i).used(), Quantity::plus);
+            }
+        }
+        return quotas.quotas().stream()
+                .map(one ->
+                        new QuotaUse(one.quota(), used.getOrDefault(one.quota().id(), Quantity.ZERO), one.buckets()))
+                .toList();
+    }
+
+    /** The quotas that a bucket counts towards, with their use. */
+    public List<QuotaUse> uses(Bucket bucket) throws RequestException {
+        try {
+            List<QuotasReply.Counted> quotas = new ArrayList<>();
+            for (long quota : bucket.quotas()) {
+                quotas.addAll(metadata.query(new QuotaQuery.GetQuota(quota)).quotas());
+            }
+            return uses(new QuotasReply(quotas));
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
+    /**
+     * Refuses a write that certainly exceeds a quota, before its body is read. The commit decides about all others.
+     *
+     * @param most an upper bound of the growth, which usually makes {@code exact} unnecessary
+     */
+    public void checkEarly(Bucket bucket, String key, Quantity most, Growth exact) throws RequestException {
+        try {
+            for (long id : bucket.quotas()) {
+                Place place =
+                        new Place(id, MetadataService.partitionOf(bucket, key).group());
+                if (recent.get(place, () -> read(place)).room().covers(most)) {
+                    continue;
+                }
+                QuotasReply found = metadata.query(new QuotaQuery.GetQuota(id));
+                if (found.first().filter(quota -> !quota.free().covers(most)).isPresent()) {
+                    uses(found).getFirst().requireRoom(exact.get());
+                }
+            }
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
+    private Allowance read(Place place) throws RequestException {
+        try {
+            return metadata.query(place.group(), new GetAllowances(List.of(place.quota())))
+                    .allowances()
+                    .getFirst();
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.coffer.gateway.store.metadata;
+
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.common.metadata.quota.Quota;
+import io.coffer.common.metadata.quota.QuotaLimits;
+
+/**
+ * A quota with its present use.
+ *
+ * @param buckets the holder's number of buckets if the quota limits it, and otherwise 0
+ */
+public record QuotaUse(Quota quota, Quantity used, long buckets) {
+    private static final int PERCENT = 100;
+
+    /** The limits minus the use, which may be negative. */
+    public Quantity left() {
+        return quota.limits().stored().minus(used);
+    }
+
+    /** Whether the use has reached this share of any limit. */
+    public boolean hasReached(int percent) {
+        QuotaLimits limits = quota.limits();
+        return hasReached(used.bytes(), limits.stored().bytes(), percent)
+                || hasReached(used.objects(), limits.stored().objects(), percent)
+                || hasReached(buckets, limits.buckets(), percent);
+    }
+
+    private static boolean hasReached(long used, long limit, int percent) {
+        return limit != QuotaLimits.UNLIMITED && (double) used * PERCENT >= (double) limit * percent;
+    }
+
+    public boolean isFull() {
+        return hasReached(PERCENT);
+    }
+
+    public boolean isAtSoftLevel() {
+        return quota.limits().softPercent() > 0 && hasReached(quota.limits().softPercent());
+    }
+
+    /** QUOTA_EXCEEDED unless the use may grow by this much. */
+    void requireRoom(Quantity growth) throws RefusedException {
+        Quantity limits = quota.limits().stored();
+        if (!left().covers(new Quantity(growth.bytes(), 0))) {
+            throw quota.exceeded("bytes", limits.bytes(), used.bytes(), growth.bytes());
+        }
+        if (!left().covers(growth)) {
+            throw quota.exceeded("objects", limits.objects(), used.objects(), growth.objects());
+        }
+    }
+}

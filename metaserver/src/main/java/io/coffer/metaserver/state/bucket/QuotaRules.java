@@ -1,0 +1,216 @@
+package io.coffer.metaserver.state.bucket;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.BucketReply;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.quota.Quota;
+import io.coffer.common.metadata.quota.QuotaCommand;
+import io.coffer.common.metadata.quota.QuotaHolder;
+import io.coffer.common.metadata.quota.QuotaLimits;
+import io.coffer.common.metadata.quota.QuotaQuery;
+import io.coffer.common.metadata.quota.QuotasReply;
+import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.account.AccountRows;
+import io.coffer.metaserver.state.account.AccountRules;
+import io.coffer.metaserver.state.account.StoredAccount;
+import io.coffer.metaserver.state.account.TenantRules;
+import io.coffer.metaserver.state.quota.Ledgers;
+import io.coffer.metaserver.state.quota.QuotaRows;
+import io.coffer.metaserver.store.Keys;
+import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Rows;
+import io.coffer.metaserver.store.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Sets quotas, and decides which of them a bucket counts towards. {@link Ledgers} has the rules of grants. */
+public final class QuotaRules {
+    private static final int MAX_PERCENT = 100;
+
+    private QuotaRules() {}
+
+    public static Reply apply(Transaction tx, Stamp stamp, QuotaCommand<?> command) throws RefusedException {
+        return switch (command) {
+            case QuotaCommand.SetQuota c -> reply(tx, set(tx, stamp, c));
+            case QuotaCommand.ChargeBucket c -> charge(tx, c.bucket());
+            case QuotaCommand.NoteCharged c -> reply(tx, noteCharged(tx, c));
+            case QuotaCommand.RequestGrant c -> {
+                Quota before = Ledgers.get(tx, c.quota());
+                yield reply(tx, before == null ? null : put(tx, Ledgers.grant(before, c)));
+            }
+        };
+    }
+
+    private static Quota set(Transaction tx, Stamp stamp, QuotaCommand.SetQuota c) throws RefusedException {
+        QuotaLimits limits = c.limits();
+        if (limits.stored().bytes() < 0
+                || limits.stored().objects() < 0
+                || limits.buckets() < 0
+                || limits.softPercent() < 0
+                || limits.softPercent() > MAX_PERCENT) {
+            throw new RefusedException(
+                    Refusal.INVALID_ARGUMENT,
+                    "limits must not be negative, and the soft level must be at most 100 percent");
+        }
+        String name = nameOf(tx, c.holder());
+        Quota found = Ledgers.find(tx, c.holder());
+        Quota before = found == null ? Ledgers.blank(stamp, c.holder(), name) : found;
+        QuotaLimits old = before.limits();
+        if (!old.isUnlimited() && old.setBy().compareTo(limits.setBy()) > 0) {
+            String by = old.setBy() == QuotaLimits.Authority.OPERATOR ? "an operator" : "the tenant's administrator";
+            throw new RefusedException(Refusal.QUOTA_PROTECTED, by + " has set this quota, and you cannot change it");
+        }
+        boolean keepsBuckets = !old.isUnlimited() && !limits.isUnlimited();
+        long epoch = before.epoch() + (keepsBuckets && limits.stored().covers(old.stored()) ? 0 : 1);
+        return put(
+                tx,
+                withGroups(
+                        tx,
+                        new Quota(
+                                before.id(),
+                                c.holder(),
+                                name,
+                                limits,
+                                epoch,
+                                keepsBuckets && before.charged(),
+                                before.ledger())));
+    }
+
+    private static String nameOf(Transaction tx, QuotaHolder holder) throws RefusedException {
+        return switch (holder) {
+            case QuotaHolder.OfTenant(String tenant) -> {
+                TenantRules.require(tx, tenant);
+                yield tenant;
+            }
+            case QuotaHolder.OfAccount(AccountId account) ->
+                AccountRules.require(tx, account).account().name();
+            case QuotaHolder.OfBucket(BucketId bucket) ->
+                BucketRules.require(tx, bucket).bucket().qualifiedName();
+        };
+    }
+
+    /** Gives the ledger an entry for each group that may hold buckets of the holder. */
+    private static Quota withGroups(Transaction tx, Quota quota) throws RefusedException {
+        List<GroupId> groups = quota.holder() instanceof QuotaHolder.OfBucket(BucketId bucket)
+                ? BucketRules.require(tx, bucket).bucket().partitions().stream()
+                        .map(Partition::group)
+                        .toList()
+                : BucketRules.groups(tx);
+        Quota complete = quota;
+        for (GroupId group : groups) {
+            complete = complete.with(complete.entry(group));
+        }
+        return complete;
+    }
+
+    private static @Nullable Quota noteCharged(Transaction tx, QuotaCommand.NoteCharged c) throws RefusedException {
+        Quota quota = Ledgers.get(tx, c.quota());
+        if (quota == null || quota.charged() || quota.epoch() != c.epoch()) {
+            return quota;
+        }
+        if (quota.limits().isUnlimited()) {
+            Ledgers.delete(tx, quota.holder());
+            return null;
+        }
+        // Earlier recalls have missed the buckets that were charged after them.
+        return put(tx, withGroups(tx, quota.inNextEpoch(true)));
+    }
+
+    private static Quota put(Transaction tx, Quota quota) {
+        Ledgers.put(tx, quota);
+        return quota;
+    }
+
+    private static Reply charge(Transaction tx, BucketId id) throws RefusedException {
+        StoredBucket stored = BucketRules.require(tx, id);
+        List<Quota> quotas = new ArrayList<>();
+        addLimiting(tx, new QuotaHolder.OfBucket(id), quotas);
+        quotas.addAll(of(tx, AccountRules.require(tx, stored.bucket().owner()).account()));
+        StoredBucket charged = stored.withSettings(stored.bucket().settings().withQuotas(ids(quotas)));
+        BucketRules.put(tx, charged);
+        return new BucketReply(charged.bucket());
+    }
+
+    /** The quotas that all buckets of an account count towards. */
+    static List<Quota> of(Reader reader, Account owner) {
+        List<Quota> quotas = new ArrayList<>();
+        addLimiting(reader, new QuotaHolder.OfAccount(owner.id()), quotas);
+        addLimiting(reader, new QuotaHolder.OfTenant(owner.tenant()), quotas);
+        return quotas;
+    }
+
+    static List<Long> ids(List<Quota> quotas) {
+        return quotas.stream().map(Quota::id).toList();
+    }
+
+    private static void addLimiting(Reader reader, QuotaHolder holder, List<Quota> quotas) {
+        Quota quota = Ledgers.find(reader, holder);
+        if (quota != null && !quota.limits().isUnlimited()) {
+            quotas.add(quota);
+        }
+    }
+
+    static void requireRoomForBucket(Reader reader, List<Quota> quotas) throws RefusedException {
+        for (Quota quota : quotas) {
+            long buckets = limitedBuckets(reader, quota);
+            if (buckets >= quota.limits().buckets()) {
+                throw quota.exceeded("buckets", quota.limits().buckets(), buckets, 1);
+            }
+        }
+    }
+
+    /** A tenant's buckets are counted account by account, so this is done only for a quota that limits them. */
+    private static long limitedBuckets(Reader reader, Quota quota) {
+        if (quota.limits().buckets() == QuotaLimits.UNLIMITED) {
+            return 0;
+        }
+        List<AccountId> accounts = switch (quota.holder()) {
+            case QuotaHolder.OfTenant(String tenant) ->
+                reader.all(AccountRows.ACCOUNT_INDEX, AccountRows.accountOfTenant(tenant, ""));
+            case QuotaHolder.OfAccount(AccountId account) -> List.of(account);
+            case QuotaHolder.OfBucket _ -> List.of();
+        };
+        return accounts.stream()
+                .flatMap(account -> Stream.ofNullable(reader.get(AccountRows.ACCOUNTS, AccountRows.account(account))))
+                .mapToLong(StoredAccount::buckets)
+                .sum();
+    }
+
+    public static Reply answer(Reader reader, QuotaQuery query) {
+        return switch (query) {
+            case QuotaQuery.GetQuota q -> reply(reader, Ledgers.get(reader, q.quota()));
+            case QuotaQuery.FindQuota q -> reply(reader, Ledgers.find(reader, q.holder()));
+            case QuotaQuery.ListQuotas q -> list(reader, q);
+        };
+    }
+
+    private static Reply list(Reader reader, QuotaQuery.ListQuotas q) {
+        List<QuotasReply.Counted> page = new ArrayList<>();
+        try (Rows<Quota> rows = reader.scan(
+                QuotaRows.QUOTAS,
+                Keys.after(QuotaRows.quota(q.after())),
+                Keys.successor(Keys.letter(QuotaRows.LETTER)))) {
+            for (; rows.valid() && page.size() < Math.min(q.limit(), Query.MAX_PAGE); rows.next()) {
+                page.add(counted(reader, rows.value()));
+            }
+        }
+        return new QuotasReply(page);
+    }
+
+    private static Reply reply(Reader reader, @Nullable Quota quota) {
+        return new QuotasReply(quota == null ? List.of() : List.of(counted(reader, quota)));
+    }
+
+    private static QuotasReply.Counted counted(Reader reader, Quota quota) {
+        return new QuotasReply.Counted(quota, limitedBuckets(reader, quota));
+    }
+}
