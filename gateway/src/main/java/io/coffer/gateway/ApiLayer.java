@@ -187,6 +187,7 @@ final class ApiLayer {
                 access.identities,
                 store.metadata,
                 info,
+                features.quotas,
                 access.audit,
                 parts.clock(),
                 parts.secrets()));

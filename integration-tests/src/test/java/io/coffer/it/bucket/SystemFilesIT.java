@@ -2,6 +2,7 @@ package io.coffer.it.bucket;
 
 import static io.coffer.it.store.S3Assertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.suite.Suite;
 import io.coffer.it.StoreProcess;
@@ -56,6 +57,7 @@ class SystemFilesIT {
             assertThat(capacity.element("Used")).isEqualTo("0");
             assertThat(total).isEqualTo(available);
             aTenantLearnsTheFreeSpaceOnlyRoughly(store);
+            theTightestQuotaLimitsWhatIsAvailable(store);
 
             filesAreOnlyRead(store, bucket);
             whoMayNotReadObjectsMayNotReadThese(store, bucket);
@@ -73,6 +75,43 @@ class SystemFilesIT {
             assertThat(Long.bitCount(Long.parseLong(capacity.element("Available"))))
                     .isOne();
         }
+    }
+
+    private static void theTightestQuotaLimitsWhatIsAvailable(Store store) {
+        try (Store customer = store.newAccount()) {
+            String bucket = "/" + customer.newBucket();
+            String ofBucket = "/v1/buckets" + bucket;
+            customer.request("PUT", bucket + "/k").body("x".repeat(100)).send();
+            customer.request("PUT", "/" + customer.newBucket() + "/k")
+                    .body("x".repeat(50))
+                    .send();
+
+            limit(store, ofBucket, 1000);
+            awaitCapacity(customer, bucket, "900", "100", "1000");
+            limit(store, ofBucket, 1L << 60);
+            assertThat(Long.parseLong(capacity(customer, bucket).getFirst())).isBetween(1L << 20, 1L << 59);
+            limit(store, "/v1/accounts/" + customer.accountId(), 500);
+            awaitCapacity(customer, bucket, "350", "100", "450");
+            limit(store, ofBucket, 10);
+            awaitCapacity(customer, bucket, "0", "100", "100");
+        }
+    }
+
+    private static void limit(Store store, String holder, long bytes) {
+        RawResponse answer = store.admin("PUT", holder + "/quota")
+                .body("{\"bytes\":" + bytes + "}")
+                .send();
+        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+    }
+
+    /** A gateway may take a second to learn that a bucket counts towards another quota. */
+    private static void awaitCapacity(Store store, String bucket, String... expected) {
+        await().untilAsserted(() -> assertThat(capacity(store, bucket)).containsExactly(expected));
+    }
+
+    private static List<String> capacity(Store store, String bucket) {
+        RawResponse file = store.request("GET", bucket + CAPACITY).send();
+        return List.of(file.element("Available"), file.element("Used"), file.element("Capacity"));
     }
 
     private static void filesAreOnlyRead(Store store, String bucket) {

@@ -117,7 +117,6 @@ class MinioImportIT {
                             "~photos/lifecycle.xml",
                             "~photos/lifecycle.xml",
                             "grouped",
-                            "~photos/quota.json",
                             "odd",
                             "odd to user ~fenced",
                             "~fenced",
@@ -129,6 +128,17 @@ class MinioImportIT {
             assertThat(status("of-root", "GET", "photos/k")).isEqualTo(403);
             checkRights();
 
+            assertThat(quota("photos")).contains("1000");
+            assertThat(account.request("PUT", "/" + prefix + "photos/large")
+                            .body("x".repeat(1001))
+                            .send()
+                            .element("Code"))
+                    .isEqualTo("QuotaExceeded");
+            assertThat(quota("vault")).isEmpty();
+            account.admin("PUT", "/v1/buckets/" + prefix + "vault/quota")
+                    .body("{\"bytes\":7777}")
+                    .send();
+
             List<String> first = notTaken();
             run(account, identities, buckets, "--minio-root", "minioadmin");
             assertThat(notTaken())
@@ -136,6 +146,7 @@ class MinioImportIT {
                             .filter(name -> !name.equals("~of-root"))
                             .toList());
             assertThat(status("of-root", "GET", "photos/k")).isEqualTo(200);
+            assertThat(quota("vault")).contains("7777");
             checkRights();
 
             assertThat(account.request("GET", "/" + prefix + "photos?lifecycle")
@@ -252,6 +263,12 @@ class MinioImportIT {
                     .send()
                     .status();
         }
+    }
+
+    private String quota(String bucket) {
+        return root.admin("GET", "/v1/buckets/" + prefix + bucket + "/quota")
+                .send()
+                .text();
     }
 
     private List<String> notTaken() {

@@ -99,6 +99,26 @@ class RealMinioIT {
         }
     }
 
+    @Test
+    void mcSetsShowsAndClearsAQuota() throws Exception {
+        assumeTrue(isOnPath("mc"), "mc is not on the PATH");
+        try (StoreProcess process = StoreProcess.start(List.of(directory.resolve("coffer")), Map.of());
+                Store here =
+                        new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY)) {
+            alias("new", here);
+            mc("mb new/photos");
+            mc("quota set new/photos --size 1KiB");
+            assertThat(mc("quota info new/photos")).contains("hard quota of 1.0 KiB");
+            String large = "x".repeat(1025);
+            assertThat(here.request("PUT", "/photos/k").body(large).send().element("Code"))
+                    .isEqualTo("QuotaExceeded");
+            mc("quota clear new/photos");
+            assertThat(mc("quota info new/photos")).contains("quota of 0 B");
+            assertThat(here.request("PUT", "/photos/k").body(large).send().status())
+                    .isEqualTo(200);
+        }
+    }
+
     private Daemon startMinio(int port) throws IOException {
         return new Daemon(
                 directory.resolve("minio.log"),
@@ -177,7 +197,8 @@ class RealMinioIT {
         }
     }
 
-    private void mc(String words) throws Exception {
+    /** Returns what it has printed. */
+    private String mc(String words) throws Exception {
         Path log = directory.resolve("mc.log");
         ProcessBuilder builder = new ProcessBuilder(("mc " + words).split(" ", -1))
                 .directory(directory.toFile())
@@ -192,6 +213,7 @@ class RealMinioIT {
             assertThat(process.exitValue())
                     .as(words + ": " + Files.readString(log))
                     .isZero();
+            return Files.readString(log);
         } finally {
             process.destroyForcibly();
         }

@@ -34,8 +34,6 @@ final class BucketImport {
             new Setting(POLICY, "policy"));
 
     private static final Map<String, String> NOT_OFFERED = Map.of(
-            QUOTA,
-            "Quotas are not imported.",
             "notification.xml",
             "Notifications are not imported.",
             "replication.xml",
@@ -52,7 +50,9 @@ final class BucketImport {
     }
 
     static boolean knows(String file) {
-        return NOT_OFFERED.containsKey(file) || SETTINGS.stream().anyMatch(setting -> setting.file.equals(file));
+        return file.equals(QUOTA)
+                || NOT_OFFERED.containsKey(file)
+                || SETTINGS.stream().anyMatch(setting -> setting.file.equals(file));
     }
 
     void run(MinioExport export) throws IOException {
@@ -87,8 +87,12 @@ final class BucketImport {
                 take(bucket, setting, content);
             }
         }
+        byte[] quota = files.get(QUOTA);
+        if (quota != null) {
+            takeQuota(bucket, quota);
+        }
         files.forEach((file, content) -> {
-            if (NOT_OFFERED.containsKey(file) && !isUnset(file, content)) {
+            if (NOT_OFFERED.containsKey(file) && !isUnset(content)) {
                 report.left(SETTING, bucket + '/' + file, NOT_OFFERED.get(file));
             }
         });
@@ -137,19 +141,25 @@ final class BucketImport {
         }
     }
 
-    /** MinIO also exports some settings that nobody has made. */
-    private static boolean isUnset(String file, byte[] content) {
-        if (!file.equals(QUOTA)) {
-            // The file of the targets is XML too, in spite of its name.
-            return XmlDocuments.parse(content)
-                    .filter(document -> document.getTextContent().isBlank())
-                    .isPresent();
-        }
+    private void takeQuota(String bucket, byte[] content) throws IOException {
+        String name = bucket + '/' + QUOTA;
+        JsonNode quota;
         try {
-            JsonNode quota = JsonReader.tree(content);
-            return quota.path("quota").asLong(0) == 0 && quota.path("size").asLong(0) == 0;
+            quota = JsonReader.tree(content).asObject();
         } catch (JsonException | JacksonException e) {
-            return false;
+            report.left(SETTING, name, "It is not a JSON object.");
+            return;
         }
+        // MinIO exports zeros for a bucket without a quota. Sending them would remove a limit that the bucket has here.
+        if (quota.path("quota").asDouble(0) != 0 || quota.path("size").asDouble(0) != 0) {
+            report.note(SETTING, name, store.admin("PUT", "set-bucket-quota", Map.of("bucket", bucket), quota));
+        }
+    }
+
+    /** MinIO also exports some settings that nobody has made. The file of the targets is XML too, in spite of its name. */
+    private static boolean isUnset(byte[] content) {
+        return XmlDocuments.parse(content)
+                .filter(document -> document.getTextContent().isBlank())
+                .isPresent();
     }
 }

@@ -70,6 +70,15 @@ final class Fields {
         return value.asBoolean(false);
     }
 
+    /** 0 if the field is missing. */
+    long amount(String name) throws MinioException {
+        JsonNode value = get(name);
+        if (!value.isMissingNode() && !(value.isIntegralNumber() && value.canConvertToLong() && value.asLong() >= 0)) {
+            throw MinioException.badBody(name + " must be a whole number from 0 to " + Long.MAX_VALUE);
+        }
+        return value.asLong(0);
+    }
+
     /** An expiry in milliseconds, or 0 if it says "never", for which clients send 1970 or Go's year 1; empty if the field is missing. */
     OptionalLong expiry(String name) throws MinioException {
         String text = text(name);

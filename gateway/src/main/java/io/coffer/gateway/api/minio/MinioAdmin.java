@@ -22,6 +22,7 @@ import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.RequestBodyException;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.http.ResponseHead;
+import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.payload.ObjectBodies;
@@ -59,6 +60,7 @@ public final class MinioAdmin implements ExchangeHandler {
             Identities identities,
             MetadataService metadata,
             ServerInfo info,
+            Quotas quotas,
             AuditLog audit,
             InstantSource clock,
             SecureRandom secrets) {}
@@ -69,7 +71,7 @@ public final class MinioAdmin implements ExchangeHandler {
         this.withoutRegion = new Authenticator(
                 auth.withRegions(List.of("")), parts.identities().credentials());
         this.withRegion = new Authenticator(auth, parts.identities().credentials());
-        for (MinioRoute route : Routes.all(parts.info())) {
+        for (MinioRoute route : Routes.all(parts.info(), new QuotaCalls(parts.metadata(), parts.quotas()))) {
             VERSIONS.forEach(
                     version -> routes.put(route.method() + ' ' + PREFIX + version + '/' + route.path(), route));
         }

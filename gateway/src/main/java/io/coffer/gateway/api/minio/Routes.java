@@ -6,10 +6,12 @@ import java.util.List;
 final class Routes {
     private Routes() {}
 
-    static List<MinioRoute> all(ServerInfo info) {
+    static List<MinioRoute> all(ServerInfo info, QuotaCalls quotas) {
         return List.of(
                 new MinioRoute("GET", "info", "ServerInfo", info::answer),
                 new MinioRoute("GET", "datausageinfo", "DataUsageInfo", info::dataUsage),
+                new MinioRoute("GET", "get-bucket-quota", "GetBucketQuota", quotas::get),
+                new MinioRoute("PUT", "set-bucket-quota", "SetBucketQuota", quotas::set),
                 new MinioRoute("PUT", "add-user", "AddUser", UserCalls::add),
                 new MinioRoute("DELETE", "remove-user", "RemoveUser", UserCalls::remove),
                 new MinioRoute("GET", "list-users", "ListUsers", UserCalls::list),

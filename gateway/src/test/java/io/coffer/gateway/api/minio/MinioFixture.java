@@ -28,6 +28,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.switches.TestSwitches;
+import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -64,6 +65,8 @@ final class MinioFixture implements AutoCloseable {
     final MemoryMetadata metadata = new MemoryMetadata(() -> now);
     final Identities identities;
     final ServerInfo info;
+    final Quotas quotas;
+    final QuotaCalls quotaCalls;
     final MinioAdmin admin;
     final Client root = client("ROOT");
     final Client other = client("OTHER");
@@ -87,14 +90,17 @@ final class MinioFixture implements AutoCloseable {
                 Shares.standard());
         Protections protections =
                 new Protections(service, new ClusterMapCache(service, clock), "replica-3", Duration.ZERO);
-        this.info = new ServerInfo(
-                service, new BucketService(service, new BucketCache(service, clock)), protections, "1.2.3", clock);
+        BucketService buckets = new BucketService(service, new BucketCache(service, clock));
+        this.info = new ServerInfo(service, buckets, protections, "1.2.3", clock);
+        this.quotas = new Quotas(service, buckets);
+        this.quotaCalls = new QuotaCalls(service, quotas);
         this.admin = new MinioAdmin(new MinioAdmin.Parts(
                 new RequestIds(clock, ThreadLocalRandom::current),
                 AuthSettings.DEFAULT.withRegions(List.of("eu-central-1")),
                 identities,
                 service,
                 info,
+                quotas,
                 events::add,
                 clock,
                 RANDOM));

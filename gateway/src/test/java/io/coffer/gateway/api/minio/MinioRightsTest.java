@@ -4,6 +4,8 @@ import static io.coffer.gateway.api.minio.MinioFixture.READ;
 import static io.coffer.gateway.api.minio.MinioFixture.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.Group;
 import io.coffer.common.metadata.identity.ManagedPolicy;
@@ -25,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Every route, called about the user ann by every kind of caller. The actions are those of MinIO's documentation. */
 final class MinioRightsTest {
     @AutoClose
-    private final MinioFixture store = new MinioFixture();
+    private final MinioFixture store = new MinioFixture(KnownVersions.DISK_FAULTS);
 
     /** @param body sealed if it begins with an exclamation mark */
     record Case(String action, String call, String body) {
@@ -42,6 +44,8 @@ final class MinioRightsTest {
         return List.of(
                 new Case("ServerInfo", "GET info"),
                 new Case("DataUsageInfo", "GET datausageinfo"),
+                new Case("GetBucketQuota", "GET get-bucket-quota?bucket=photos"),
+                new Case("SetBucketQuota", "PUT set-bucket-quota?bucket=photos", "{'size':1000}"),
                 new Case(
                         "CreateUser",
                         "PUT add-user?accessKey=ann",
@@ -104,14 +108,14 @@ final class MinioRightsTest {
     @Test
     void everyRouteHasACase() {
         assertThat(cases().stream().map(one -> one.call.replaceAll("\\?.*", "")))
-                .containsAll(Routes.all(store.info).stream()
+                .containsAll(Routes.all(store.info, store.quotaCalls).stream()
                         .map(route -> route.method() + " " + route.path())
                         .toList());
     }
 
     @ParameterizedTest
     @MethodSource("cases")
-    void onlyTheActionAllowsIt(Case one) throws RequestException {
+    void onlyTheActionAllowsIt(Case one) throws RefusedException, RequestException {
         populate();
         Client root = store.root;
         root.call("PUT add-canned-policy?name=exact", policy("Allow", one.action))
@@ -145,7 +149,8 @@ final class MinioRightsTest {
                     .doesNotContain("ann", "lea\"", "team", "photos");
         } else {
             assertThat(foreign.code())
-                    .matches("XMinioAdminNoSuch.*|XMinioInvalidIAMCredentials|XMinioIAMServiceAccountNotAllowed");
+                    .matches(
+                            "NoSuchBucket|XMinioAdminNoSuch.*|XMinioInvalidIAMCredentials|XMinioIAMServiceAccountNotAllowed");
         }
         assertThat(state()).isEqualTo(before);
 
@@ -163,6 +168,7 @@ final class MinioRightsTest {
     }
 
     private void populate() throws RequestException {
+        store.metadata.given().bucket("photos", MinioFixture.ROOT.id());
         user("ann", "readonly");
         key(store.stored("ann").id(), "ann-key", "");
         user("lea", "readonly");
@@ -199,9 +205,10 @@ final class MinioRightsTest {
         return store.client(id);
     }
 
-    private List<Object> state() throws RequestException {
+    private List<Object> state() throws RefusedException, RequestException {
         Entities entities = store.identities.entities();
         return List.of(
+                store.quotas.list(0, 100),
                 entities.list(User.class, MinioFixture.ROOT.id(), "", 100),
                 entities.list(Group.class, MinioFixture.ROOT.id(), "", 100),
                 entities.list(ManagedPolicy.class, MinioFixture.ROOT.id(), "", 100),

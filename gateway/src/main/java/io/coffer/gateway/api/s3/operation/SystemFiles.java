@@ -21,6 +21,7 @@ import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.core.xml.CapacityInfo;
 import io.coffer.gateway.core.xml.SystemInfo;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.object.BucketService;
 import io.coffer.gateway.store.placement.UsableSpace;
 import java.io.IOException;
@@ -127,10 +128,16 @@ public final class SystemFiles {
         return read(capacity(bucket, owner), request);
     }
 
-    /** A tenant's free space is rounded down to a power of two, so that it cannot watch the writes of the others. */
+    /**
+     * A tenant's free space is rounded down to a power of two, so that it cannot watch the writes of the others. What the quotas leave is
+     * exact.
+     */
     private ByteBuffer capacity(Bucket bucket, Account owner) throws RequestException {
         long free = space.of(bucket).free();
         long available = owner.tenant().isEmpty() ? free : Long.highestOneBit(free);
+        for (QuotaUse use : metadata.allowances().uses(bucket)) {
+            available = Math.clamp(use.left().bytes(), 0, available);
+        }
         long used = service.usage(bucket).stream().mapToLong(UsageReply::bytes).sum();
         return new CapacityInfo(used + available, available, used).toXml();
     }

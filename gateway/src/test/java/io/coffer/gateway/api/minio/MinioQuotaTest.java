@@ -1,0 +1,124 @@
+package io.coffer.gateway.api.minio;
+
+import static io.coffer.gateway.api.minio.MinioFixture.OTHER;
+import static io.coffer.gateway.api.minio.MinioFixture.ROOT;
+import static io.coffer.gateway.api.minio.MinioFixture.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.identity.OperatorRole;
+import io.coffer.common.metadata.identity.User;
+import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.common.metadata.quota.QuotaHolder;
+import io.coffer.common.metadata.quota.QuotaLimits;
+import io.coffer.common.metadata.quota.QuotaLimits.Authority;
+import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.identity.Entities;
+import io.coffer.gateway.api.minio.MinioFixture.Client;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+final class MinioQuotaTest {
+    private static final String GET = "GET get-bucket-quota?bucket=photos";
+    private static final String SET = "PUT set-bucket-quota?bucket=photos";
+    private static final String CLEAR = "{'quota':0,'size':0,'rate':0,'requests':0}";
+    private static final long NONE = QuotaLimits.UNLIMITED;
+
+    @AutoClose
+    private final MinioFixture store = new MinioFixture(KnownVersions.DISK_FAULTS);
+
+    @Test
+    void theSizeIsSetShownAndCleared() throws Exception {
+        QuotaHolder bucket = photos(OTHER);
+        store.other.call(SET, CLEAR).ok();
+        store.other
+                .call(SET, "{'quota':5000000000,'size':0,'quotatype':'hard'}")
+                .ok();
+        assertThat(store.other.call(GET).json())
+                .isEqualTo(json("{'quota':5000000000,'size':5000000000,'quotatype':'hard'}"));
+        store.other.call(SET, "{'quota':1,'size':7}").ok();
+        assertThat(limits(bucket).stored()).isEqualTo(new Quantity(7, NONE));
+        store.other.call(SET, CLEAR).ok();
+        assertThat(store.other.call(GET).json()).isEqualTo(json("{'quota':0,'size':0}"));
+        assertThat(store.quotas.find(bucket)).isEmpty();
+    }
+
+    @Test
+    void theOtherLimitsStay() throws Exception {
+        QuotaHolder bucket = photos(OTHER);
+        store.quotas.set(bucket, new QuotaLimits(new Quantity(1, 20), NONE, 80, Authority.ACCOUNT));
+        store.other.call(SET, "{'size':7}").ok();
+        assertThat(limits(bucket)).isEqualTo(new QuotaLimits(new Quantity(7, 20), NONE, 80, Authority.ACCOUNT));
+        store.other.call(SET, CLEAR).ok();
+        assertThat(limits(bucket)).isEqualTo(new QuotaLimits(new Quantity(NONE, 20), NONE, 80, Authority.ACCOUNT));
+        assertThat(store.other.call(GET).json()).isEqualTo(json("{'quota':0,'size':0}"));
+    }
+
+    @Test
+    void onlyAFullOperatorChangesAnOperatorsQuota() throws Exception {
+        QuotaHolder bucket = photos(ROOT);
+        store.root.call(SET, "{'size':7}").ok();
+        List<Client> lesser = List.of(
+                store.root.addUser("ann", "consoleAdmin"), withRole(store.root, ROOT, "olga", OperatorRole.OPERATIONS));
+        for (Client client : lesser) {
+            client.call(SET, "{'size':8}").denied();
+            client.call(SET, CLEAR).denied();
+        }
+        assertThat(limits(bucket)).isEqualTo(new QuotaLimits(new Quantity(7, NONE), NONE, 0, Authority.OPERATOR));
+        store.root.call(SET, CLEAR).ok();
+    }
+
+    @Test
+    void aTenantsAdministratorStandsBetweenTheAccountAndTheOperator() throws Exception {
+        store.identities.tenants().create("mall", "");
+        store.identities.tenants().move(OTHER.id(), "mall");
+        QuotaHolder bucket = photos(OTHER);
+        Client admin = withRole(store.other, OTHER, "tina", OperatorRole.TENANT_ADMIN);
+        admin.call(SET, "{'size':7}").ok();
+        assertThat(limits(bucket).setBy()).isEqualTo(Authority.TENANT);
+        store.other.call(SET, CLEAR).denied();
+        store.quotas.set(bucket, new QuotaLimits(new Quantity(5, NONE), NONE, 0, Authority.OPERATOR));
+        admin.call(SET, CLEAR).denied();
+    }
+
+    @Test
+    void evenAnOperatorFindsOnlyTheBucketsOfItsAccount() {
+        photos(OTHER);
+        String missing = store.root.call("GET get-bucket-quota?bucket=missing").refused(404, "NoSuchBucket");
+        assertThat(store.root.call(GET).refused(404, "NoSuchBucket")).isEqualTo(missing);
+        store.root.call(SET, "{'size':7}").refused(404, "NoSuchBucket");
+        store.root.call("GET get-bucket-quota").refused(404, "NoSuchBucket");
+    }
+
+    @Test
+    void aBadQuotaChangesNothing() throws Exception {
+        QuotaHolder bucket = photos(ROOT);
+        store.root.call(SET, "{'size':7}").ok();
+        for (String body :
+                List.of("", "{'size':-1}", "{'size':'1'}", "{'quota':1.5}", "{'size':9223372036854775808}")) {
+            store.root.call(SET, body).refused(400, "XMinioAdminConfigBadJSON");
+        }
+        store.root.call(SET, "{'quota':1,'quotatype':'fifo'}").refused(400, "XMinioAdminInvalidArgument");
+        store.root.call(SET, "{'rate':1}").refused(501, "NotImplemented");
+        assertThat(limits(bucket).stored().bytes()).isEqualTo(7);
+    }
+
+    private QuotaHolder photos(Account owner) {
+        return new QuotaHolder.OfBucket(
+                store.metadata.given().bucket("photos", owner.id()).id());
+    }
+
+    private QuotaLimits limits(QuotaHolder bucket) throws Exception {
+        return store.quotas.find(bucket).orElseThrow().quota().limits();
+    }
+
+    private Client withRole(Client root, Account account, String name, OperatorRole role) throws Exception {
+        Client client = root.addUser(name, "consoleAdmin");
+        Entities entities = store.identities.entities();
+        entities.change(
+                Caller.GATEWAY, entities.require(User.class, account.id(), name), user -> user.withOperator(role));
+        return client;
+    }
+}
