@@ -1,6 +1,8 @@
 import { SimpleGrid, Stack, Text } from "@mantine/core";
 import type { ReactNode } from "react";
 import { isRefusal } from "../api/http";
+import { useBucket } from "../buckets/useBucket";
+import { QuotaCard } from "../quotas/QuotaCard";
 import { Failure } from "../ui/Failure";
 import { AccessLogs } from "./AccessLogs";
 import { Compression } from "./Compression";
@@ -18,6 +20,7 @@ import { Versioning, versioning } from "./Versioning";
 import { Website } from "./Website";
 
 export default function BucketSettings() {
+  const bucket = useBucket();
   const { error } = useStored(versioning);
   if (isRefusal(error, "NoSuchBucket")) return <Failure error={error} />;
   return (
@@ -39,6 +42,7 @@ export default function BucketSettings() {
         <Delivery />
       </Cards>
       <Cards title={t.otherGroup}>
+        <QuotaCard kind="bucket" name={bucket} />
         <Compression />
         <Tags />
       </Cards>

@@ -4,6 +4,8 @@ import { Link } from "react-router";
 import { admin, answer, type Schema } from "../api/admin";
 import { usePages } from "../api/queries";
 import { bytes, count } from "../language/format";
+import { LoadAndEditQuota } from "../quotas/dialogs";
+import { t as quotas } from "../quotas/texts";
 import { useSession } from "../session/useSession";
 import { type Column, DataTable } from "../ui/DataTable";
 import { useDialog } from "../ui/Dialog";
@@ -43,14 +45,23 @@ export default function AllBuckets({ prefix }: { prefix: string }) {
   const menu = menuColumn<Usage>(
     (row) => row.bucket,
     ({ bucket, versions, deleteMarkers }) => (
-      <Menu.Item
-        color="red"
-        onClick={() =>
-          open((close) => <DeleteBucket name={bucket} filled={versions + deleteMarkers > 0} byRole onClose={close} />)
-        }
-      >
-        {common.delete}
-      </Menu.Item>
+      <>
+        <Menu.Item
+          onClick={() =>
+            open((close) => <LoadAndEditQuota holder={{ kind: "bucket", name: bucket }} onClose={close} />)
+          }
+        >
+          {quotas.edit}
+        </Menu.Item>
+        <Menu.Item
+          color="red"
+          onClick={() =>
+            open((close) => <DeleteBucket name={bucket} filled={versions + deleteMarkers > 0} byRole onClose={close} />)
+          }
+        >
+          {common.delete}
+        </Menu.Item>
+      </>
     ),
   );
   return (

@@ -2,6 +2,7 @@ import {
   Activity,
   Archive,
   Building2,
+  ChartPie,
   Database,
   Gauge,
   HardDrive,
@@ -53,6 +54,7 @@ const groups: SectionGroup[] = [
         needs: "ListTenants",
         page: lazy(() => import("../tenants")),
       },
+      { path: "/quotas", title: t.quotas, icon: ChartPie, needs: "ListQuotas", page: lazy(() => import("../quotas")) },
       {
         path: "/profiles",
         title: t.profiles,

@@ -22,7 +22,7 @@ export function causeOf(error: unknown): string {
 export function Failure({ error, retry }: { error: unknown; retry?: () => unknown }) {
   const [asked, setAsked] = useState(false);
   const refusal = isRefusal(error) ? error : undefined;
-  const denied = refusal?.status === 403 ? refusal.permission : undefined;
+  const denied = refusal?.status === 403 && refusal.code !== "QuotaExceeded" ? refusal.permission : undefined;
   const title = refusal && refusal.status < 500 ? common.refused : common.failed;
   return (
     <Alert color="red" icon={<CircleAlert />} title={title}>

@@ -5,6 +5,7 @@ import { useNavigate } from "react-router";
 import { type Schema, useAdmin } from "../../api/admin";
 import { rowsOf } from "../../api/queries";
 import { LevelProfile } from "../../profiles/LevelProfile";
+import { QuotaCard } from "../../quotas/QuotaCard";
 import { useSession } from "../../session/useSession";
 import { type Column, DataTable } from "../../ui/DataTable";
 import { FormDialog, useDialog } from "../../ui/Dialog";
@@ -48,7 +49,10 @@ export function Accounts() {
           <AccountTable filter={filter} open={open} />
         </>
       ) : (
-        <LevelProfile level={{ kind: "account", name: sender.account }} />
+        <>
+          <QuotaCard kind="account" name={sender.account} />
+          <LevelProfile level={{ kind: "account", name: sender.account }} />
+        </>
       )}
       {dialog}
     </PeopleTab>

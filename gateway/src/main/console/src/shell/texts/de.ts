@@ -7,6 +7,7 @@ export const de: typeof en = {
   administration: "Verwaltung",
   people: "Personen",
   tenants: "Mandanten",
+  quotas: "Kontingente",
   profiles: "Profile",
   auditLog: "Audit-Protokoll",
   cluster: "Cluster",

@@ -5,6 +5,7 @@ export const en = {
   administration: "Administration",
   people: "People",
   tenants: "Tenants",
+  quotas: "Quotas",
   profiles: "Profiles",
   auditLog: "Audit log",
   cluster: "Cluster",

@@ -7,6 +7,7 @@ export const ko: typeof en = {
   administration: "관리",
   people: "사용자 관리",
   tenants: "테넌트",
+  quotas: "할당량",
   profiles: "프로필",
   auditLog: "감사 로그",
   cluster: "클러스터",

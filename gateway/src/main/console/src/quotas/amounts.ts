@@ -1,0 +1,31 @@
+const UNITS: [name: string, bytes: number][] = [
+  ["B", 1],
+  ...[..."KMGTP"].flatMap((prefix, index): [string, number][] => [
+    [`${prefix}B`, 1000 ** (index + 1)],
+    [`${prefix}iB`, 1024 ** (index + 1)],
+  ]),
+];
+
+/** The server counts in 63 bits. */
+const TOO_LARGE = 2 ** 63;
+
+/**
+ * Reads a size such as "500 GiB" or "1,5 tb", and returns NaN for anything else.
+ * Three decimals are refused, because "1,000" and "1.000" mean different numbers in different languages.
+ */
+export function parseSize(text: string): number {
+  const [, number = "", name = ""] = /^(\d+(?:[.,]\d\d?)?)\s*([a-z]+)$/i.exec(text) ?? [];
+  const unit = UNITS.find(([each]) => each.toLowerCase() === name.toLowerCase())?.[1] ?? Number.NaN;
+  const size = Math.round(Number(number.replace(",", ".")) * unit);
+  return size < TOO_LARGE ? size : Number.NaN;
+}
+
+/** The size in the largest unit from which {@link parseSize} reads it back unchanged. */
+export function exactSize(size: number): string {
+  const texts = UNITS.filter(([, unit]) => unit <= size).map(([name, unit]) => `${+(size / unit).toFixed(2)} ${name}`);
+  return texts.findLast((text) => parseSize(text) === size) ?? `${size} B`;
+}
+
+export const parseCount = (text: string) => (/^\d{1,18}$/.test(text) ? Number(text) : Number.NaN);
+
+export const parsePercent = (text: string) => Number(/^(100|[1-9]\d?)\s*%?$/.exec(text)?.[1]);

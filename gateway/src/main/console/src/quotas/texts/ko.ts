@@ -1,0 +1,45 @@
+import type { en } from "./en";
+
+export const ko: typeof en = {
+  quota: "할당량",
+  quotas: "할당량",
+  quotaOf: (name) => `${name}의 할당량`,
+  purpose: "한도를 넘게 되는 쓰기는 거부됩니다. 읽기와 삭제는 계속할 수 있습니다.",
+  noQuotas: "아직 할당량이 없습니다",
+  noQuotasText: "테넌트나 계정의 페이지 또는 버킷 설정에서 지정하세요.",
+  none: {
+    tenant: "이 테넌트에는 할당량이 없습니다.",
+    account: "이 계정에는 자체 할당량이 없습니다.",
+    bucket: "이 버킷에는 자체 할당량이 없습니다.",
+  },
+  kind: "수준",
+  kinds: { tenant: "테넌트", account: "계정", bucket: "버킷" },
+  state: "상태",
+  withinLimits: "한도 이내",
+  nearlyFull: "거의 가득 참",
+  full: "가득 참",
+  usedOf: (used, limit) => `${limit} 중 ${used}`,
+  setBy: {
+    OPERATOR: "운영자가 설정한 할당량이며 운영자만 변경할 수 있습니다.",
+    TENANT: "테넌트 관리자가 설정한 할당량이며 계정에서는 변경할 수 없습니다.",
+    ACCOUNT: "계정에서 직접 설정한 할당량입니다.",
+  },
+  warnsFrom: (share) => `${share}부터 경고합니다.`,
+  edit: "할당량 편집",
+  remove: "할당량 제거",
+  removal: "이 할당량의 모든 한도가 제거됩니다. 다른 수준의 할당량은 계속 적용됩니다.",
+  formText: "한도를 하나 이상 설정하세요. 비워 둔 항목에는 한도가 없습니다.",
+  fields: { bytes: "크기", objects: "객체", buckets: "버킷", softPercent: "경고 기준(%)" },
+  hints: {
+    bytes: "모든 버전과 업로드된 파트가 포함됩니다. 500 GiB나 1.5 TB처럼 단위를 함께 입력하세요.",
+    objects: "모든 버전과 완료되지 않은 업로드가 포함됩니다.",
+    buckets: "빈 버킷도 포함됩니다.",
+    softPercent: "어느 한도든 이 비율에 이르면 경고합니다.",
+  },
+  errors: {
+    bytes: "소수점 이하 두 자리까지의 숫자와 MiB, GB, TiB 같은 단위를 입력하세요.",
+    objects: "구분 기호 없이 정수를 입력하세요.",
+    buckets: "구분 기호 없이 정수를 입력하세요.",
+    softPercent: "1에서 100 사이의 정수를 입력하세요.",
+  },
+};
