@@ -1,11 +1,14 @@
 package io.coffer.deploy.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.suite.GeneratedPage;
+import io.coffer.deploy.cli.admin.AdminClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -58,6 +61,12 @@ class MetricsTest {
             assertThat(cluster.request("GET", "/bucket/none", new byte[0]).statusCode())
                     .isEqualTo(404);
 
+            try (AdminClient client = cluster.admin()) {
+                client.send("PUT", Map.of("bytes", 1_000_000), "buckets", "bucket", "quota");
+            }
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> cluster.metrics("gateway").contains("coffer_quota_used"));
+
             String metaserver = cluster.metrics("metaserver");
             assertThat(value(metaserver, "coffer_metadata_leads{group=\"0\"}")).isEqualTo(1);
             assertThat(value(metaserver, "coffer_metadata_leads{group=\"1\"}"))
@@ -83,6 +92,8 @@ class MetricsTest {
             assertThat(value(dataserver, "coffer_catchup_members_behind")).isZero();
             assertThat(value(dataserver, "coffer_map_revision")).isPositive();
             String gateway = cluster.metrics("gateway");
+            assertThat(value(gateway, "coffer_quota_used{kind=\"bucket\",name=\"bucket\",resource=\"bytes\"}"))
+                    .isEqualTo(100_000);
             assertThat(value(gateway, "coffer_reads_hedged_total")).isZero();
             assertThat(value(gateway, "coffer_s3_requests_available")).isPositive();
             assertThat(value(gateway, "coffer_map_revision")).isPositive();

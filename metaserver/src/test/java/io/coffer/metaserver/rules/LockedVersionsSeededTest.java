@@ -45,6 +45,8 @@ import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.common.metadata.quota.SetAllowance;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.rewrite.FindRuns;
 import io.coffer.common.metadata.rewrite.FoundRun;
@@ -330,6 +332,9 @@ class LockedVersionsSeededTest {
                 () -> new ObjectCommand.PurgePartition(
                         BUCKET, PARTITION.partition(), purged, random.nextInt(1, 50), 0));
         all.put(ReplaceStandIn.class, this::anyReplacement);
+        all.put(
+                SetAllowance.class,
+                () -> new SetAllowance(1, new Quantity(random.nextInt(100), 1), random.nextBoolean()));
         all.put(RenewSeals.class, this::anyRenewal);
         all.put(RewriteCommand.ReplaceRuns.class, this::anyRewrite);
         all.put(RewriteCommand.QueueRevisit.class, () -> new RewriteCommand.QueueRevisit(BUCKET, key()));

@@ -96,8 +96,7 @@ public final class AdminClient implements AutoCloseable {
     }
 
     /** A call with a body that may answer something; null when it doesn't. */
-    @Nullable
-    JsonNode send(String method, Map<String, ?> document, String... path) throws AdminFailure {
+    public @Nullable JsonNode send(String method, Map<String, ?> document, String... path) throws AdminFailure {
         return call(method, path(path), QueryParameters.EMPTY, JSON.writeValueAsString(document));
     }
 
