@@ -11,6 +11,10 @@ import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.IdentityAccess;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.Evaluator;
+import io.coffer.gateway.core.policy.Resource;
+import io.coffer.gateway.core.policy.Verdict;
+import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.io.IOException;
@@ -30,7 +34,8 @@ final class QuotaCalls {
 
     Answer get(Call call) throws RequestException, RefusedException {
         call.require("GetBucketQuota");
-        long bytes = limits(bucket(call)).stored().bytes();
+        long bytes =
+                limits(new QuotaHolder.OfBucket(bucket(call).id())).stored().bytes();
         boolean limited = bytes != QuotaLimits.UNLIMITED;
         long size = limited ? bytes : 0;
         ObjectNode answer = Answer.object().put("quota", size).put("size", size);
@@ -40,7 +45,9 @@ final class QuotaCalls {
     /** Keeps the quota's other limits. */
     Answer set(Call call) throws MinioException, RequestException, RefusedException, IOException {
         call.require("SetBucketQuota");
-        QuotaHolder bucket = bucket(call);
+        Bucket named = bucket(call);
+        requireAllowedOn(named, call.caller());
+        QuotaHolder bucket = new QuotaHolder.OfBucket(named.id());
         long bytes = bytes(call.body().fields());
         QuotaLimits old = limits(bucket);
         Quantity stored = new Quantity(bytes, old.stored().objects());
@@ -63,13 +70,24 @@ final class QuotaCalls {
     }
 
     /** NoSuchBucket, also for a bucket of another account. */
-    private QuotaHolder bucket(Call call) throws RequestException {
+    private Bucket bucket(Call call) throws RequestException {
         Account account = call.caller().account();
         Bucket bucket = metadata.bucket(call.target("bucket"), account.tenant());
         if (!bucket.owner().equals(account.id())) {
             throw new RequestException(RequestError.NO_SUCH_BUCKET);
         }
-        return new QuotaHolder.OfBucket(bucket.id());
+        return bucket;
+    }
+
+    /** Other actions of this protocol ignore the resources of a statement. This one honours them, as the admin API does. */
+    private static void requireAllowedOn(Bucket bucket, Caller caller) throws RequestException {
+        Identity.Signed who = caller.identity();
+        Resource resource = Resource.InS3.of(bucket, null, caller.account().tenant());
+        Verdict verdict = Evaluator.simulate(
+                who.principal(), who.rights(), "admin:SetBucketQuota", resource, caller.facts(), null, bucket.owner());
+        if (!verdict.isAllowed() && authority(caller) == QuotaLimits.Authority.ACCOUNT) {
+            throw new RequestException(RequestError.ACCESS_DENIED).because(verdict.why());
+        }
     }
 
     private QuotaLimits limits(QuotaHolder bucket) throws RefusedException, RequestException {

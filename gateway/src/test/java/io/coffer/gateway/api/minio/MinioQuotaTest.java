@@ -84,6 +84,23 @@ final class MinioQuotaTest {
     }
 
     @Test
+    void aStatementThatNamesBucketsAllowsOnlyThose() {
+        photos(OTHER);
+        store.metadata.given().bucket("videos", OTHER.id());
+        String policy = "{'Version':'2012-10-17','Statement':[{'Effect':'Allow','Action':'admin:SetBucketQuota'%s}]}";
+        store.other
+                .call("PUT add-canned-policy?name=one", policy.formatted(",'Resource':'arn:aws:s3:::videos'"))
+                .ok();
+        store.other.call("PUT add-canned-policy?name=all", policy.formatted("")).ok();
+        Client ann = store.other.addUser("ann", "one");
+
+        ann.call("PUT set-bucket-quota?bucket=videos", "{'size':7}").ok();
+        ann.call(SET, "{'size':7}").denied();
+        store.other.addUser("bob", "all").call(SET, "{'size':7}").ok();
+        store.other.addUser("eve", "consoleAdmin").call(SET, "{'size':8}").ok();
+    }
+
+    @Test
     void evenAnOperatorFindsOnlyTheBucketsOfItsAccount() {
         photos(OTHER);
         String missing = store.root.call("GET get-bucket-quota?bucket=missing").refused(404, "NoSuchBucket");
