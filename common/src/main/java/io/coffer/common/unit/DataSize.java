@@ -1,6 +1,7 @@
 package io.coffer.common.unit;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Locale;
 
 /** A number of bytes, as people write it: {@code 64 MiB}, {@code 1.5GiB}, {@code 10 GB}, {@code 4096}. */
@@ -31,7 +32,7 @@ public record DataSize(long bytes) implements Comparable<DataSize> {
         return new DataSize(Math.multiplyExact(count, 1L << 3 * BITS_PER_UNIT));
     }
 
-    /** Units in any case; KB is 1000 and KiB 1024 bytes. */
+    /** Units in any case; KB is 1000 and KiB 1024 bytes. A size such as {@code 1.1 KiB} is rounded down. */
     public static DataSize parse(String text) {
         String trimmed = text.strip();
         int split = 0;
@@ -41,7 +42,8 @@ public record DataSize(long bytes) implements Comparable<DataSize> {
         try {
             BigDecimal number = new BigDecimal(trimmed.substring(0, split));
             long unit = unit(trimmed.substring(split).strip());
-            return new DataSize(number.multiply(BigDecimal.valueOf(unit)).longValueExact());
+            BigDecimal bytes = number.multiply(BigDecimal.valueOf(unit));
+            return new DataSize((unit == 1 ? bytes : bytes.setScale(0, RoundingMode.DOWN)).longValueExact());
         } catch (NumberFormatException e) {
             throw refusal(text, e);
         } catch (ArithmeticException e) {
