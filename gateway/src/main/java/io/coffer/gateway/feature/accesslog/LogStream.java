@@ -135,7 +135,9 @@ final class LogStream {
             ledger.countStored(count);
             trouble = "";
         } catch (RequestException e) {
-            if (e.error() != RequestError.INVALID_TARGET_BUCKET_FOR_LOGGING) {
+            // A quota can stay full for ever, and its lines must not fill the spool that all buckets share.
+            if (e.error() != RequestError.INVALID_TARGET_BUCKET_FOR_LOGGING
+                    && e.error() != RequestError.QUOTA_EXCEEDED) {
                 throw e;
             }
             drop(count, LogLedger.Loss.REFUSED, e);

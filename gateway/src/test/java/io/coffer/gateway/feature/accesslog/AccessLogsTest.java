@@ -2,19 +2,32 @@ package io.coffer.gateway.feature.accesslog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.io.fault.Attempt;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultyFileSystem;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.common.metadata.quota.QuotaHolder;
+import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.gateway.MemoryGateways;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.feature.quota.Quotas;
+import io.coffer.gateway.store.metadata.BucketCache;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BucketService;
 import io.coffer.metaserver.memory.Interceptor;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -359,6 +372,23 @@ class AccessLogsTest {
         owner.ok("HEAD", "/data", "");
         deliver();
         assertThat(other.ok("GET", "/logs", "").text()).doesNotContain("<Key>");
+        assertThat(logs().metrics().value("coffer.access.log.dropped", "reason", "refused"))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void linesThatDoNotFitTheQuotaOfTheTargetAreDropped() throws Exception {
+        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        store.metadata.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.DISK_FAULTS));
+        MetadataService metadata = new MetadataService(store.metadata, InstantSource.system(), Random::new, INTERVAL);
+        new Quotas(metadata, new BucketService(metadata, new BucketCache(metadata, InstantSource.system())))
+                .set(
+                        new QuotaHolder.OfBucket(store.metadata.bucket("logs").id()),
+                        new QuotaLimits(new Quantity(0, 9), 9, 0, QuotaLimits.Authority.ACCOUNT));
+        owner.ok("HEAD", "/data", "");
+        deliver();
+
+        assertThat(keys()).isEmpty();
         assertThat(logs().metrics().value("coffer.access.log.dropped", "reason", "refused"))
                 .isEqualTo(1);
     }
