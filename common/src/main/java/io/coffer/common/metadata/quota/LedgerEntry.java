@@ -6,7 +6,7 @@ import io.coffer.proto.metadata.QuotaMessages;
 /**
  * The system group's record of one bucket group's allowance.
  *
- * @param granted the total of all grants, which only rises
+ * @param granted the total of all grants, which only rises. It may wrap around, so only differences of totals are used
  * @param recalled the allowance just after a recall
  * @param epoch the quota's epoch before that recall; 0 if there was none
  */

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** Quotas, in the order of their ids. */
 public record QuotasReply(List<Counted> quotas) implements Reply {
-    /** @param buckets the holder's number of buckets if the quota limits it, and otherwise 0 */
+    /** @param buckets the holder's number of buckets if the quota limits it and was found by its holder or listed; otherwise 0 */
     public record Counted(Quota quota, long buckets) {}
 
     public Optional<Quota> first() {

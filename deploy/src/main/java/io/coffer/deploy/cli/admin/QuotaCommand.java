@@ -69,7 +69,10 @@ final class QuotaCommand extends Noun {
         try (AdminClient client = admin.client()) {
             JsonNode quota = client.ask("GET", Map.of(), holder.path());
             if (quota == null) {
-                admin.print(admin.printsJson() ? "null" : "There is no quota.");
+                admin.print(
+                        admin.printsJson()
+                                ? "null"
+                                : "It has no quota of its own. That of a higher level may still apply.");
             } else {
                 admin.print(quota);
             }
@@ -83,7 +86,10 @@ final class QuotaCommand extends Noun {
             mixinStandardHelpOptions = true)
     int set(
             @ArgGroup(multiplicity = "1") HolderOptions holder,
-            @Option(names = "--bytes", paramLabel = "SIZE", description = "The limit on bytes, such as 500GiB or 2TB.")
+            @Option(
+                            names = "--bytes",
+                            paramLabel = "SIZE",
+                            description = "The limit on bytes, such as 500GiB or 2TB. 0 allows no bytes.")
                     @Nullable
                     String bytes,
             @Option(
@@ -107,6 +113,9 @@ final class QuotaCommand extends Noun {
             throws AdminFailure {
         if (Stream.of(bytes, objects, buckets, softPercent).allMatch(Objects::isNull)) {
             throw misuse("Give at least one of --bytes, --objects, --buckets and --soft-percent");
+        }
+        if (buckets != null && holder.bucket != null) {
+            throw misuse("--buckets is a limit of a tenant or an account, not of a bucket");
         }
         Map<String, Long> limits = new HashMap<>();
         try (AdminClient client = admin.client()) {

@@ -10,7 +10,6 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.quota.LedgerEntry;
-import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.Quota;
 import io.coffer.common.metadata.quota.QuotaCommand;
 import io.coffer.common.metadata.quota.QuotaHolder;
@@ -66,7 +65,10 @@ public final class Quotas {
         if (quota.charged()) {
             List<LedgerEntry> recalls = metadata.allowances().recall(quota);
             return metadata.submit(new QuotaCommand.RequestGrant(
-                    quota.id(), recalls, recalls.getFirst().group(), Quantity.ZERO));
+                    quota.id(),
+                    recalls,
+                    recalls.getFirst().group(),
+                    recalls.getFirst().granted()));
         }
         switch (quota.holder()) {
             case QuotaHolder.OfBucket(BucketId bucket) -> metadata.allowances().charge(bucket);

@@ -22,7 +22,6 @@ import io.coffer.common.metadata.quota.QuotasReply;
 import io.coffer.common.metadata.quota.SetAllowance;
 import io.coffer.common.metadata.quota.Shortfall;
 import io.coffer.gateway.core.cache.Recent;
-import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -56,25 +55,29 @@ public final class Allowances {
         this.recent = new Recent<>(clock);
     }
 
-    /** Commits a command, and first fetches the grants that its group lacks for it. QUOTA_EXCEEDED. */
+    /** Commits a command, and first fetches the grants that its group lacks for it. QUOTA_EXCEEDED, or NO_ALLOWANCE if it gets none. */
     <R extends Reply> R submit(BucketId bucket, GroupId group, Command<R> command)
             throws RefusedException, RequestException {
-        for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
+        for (int attempt = 1; ; attempt++) {
             try {
                 return metadata.submit(group, command);
-            } catch (RefusedException e) {
-                if (e.refusal() != Refusal.NO_ALLOWANCE) {
-                    throw e;
+            } catch (RefusedException refused) {
+                if (refused.refusal() != Refusal.NO_ALLOWANCE || attempt == MAX_ATTEMPTS) {
+                    throw refused;
                 }
-                if (attempt > UNPAUSED_ATTEMPTS) {
-                    // Writers in different groups may be recalling the last room from one another.
-                    MetadataService.pause(
-                            Duration.ofMillis(ThreadLocalRandom.current().nextInt(MAX_PAUSE_MILLIS)));
+                try {
+                    if (attempt > UNPAUSED_ATTEMPTS) {
+                        // Writers in different groups may be recalling the last room from one another.
+                        MetadataService.pause(
+                                Duration.ofMillis(ThreadLocalRandom.current().nextInt(MAX_PAUSE_MILLIS)));
+                    }
+                    refill(bucket, group, Shortfall.of(refused));
+                } catch (RequestException _) {
+                    // Unlike this failure, the refusal tells the caller that it may free the bytes of the command.
+                    throw refused;
                 }
-                refill(bucket, group, Shortfall.of(e));
             }
         }
-        throw new RequestException(RequestError.SLOW_DOWN);
     }
 
     private void refill(BucketId bucket, GroupId group, Shortfall shortfall) throws RefusedException, RequestException {
@@ -193,7 +196,11 @@ public final class Allowances {
                 }
                 QuotasReply found = metadata.query(new QuotaQuery.GetQuota(id));
                 if (found.first().filter(quota -> !quota.free().covers(most)).isPresent()) {
-                    uses(found).getFirst().requireRoom(exact.get());
+                    Quantity growth = exact.get();
+                    if (growth.equals(Quantity.ZERO)) {
+                        return;
+                    }
+                    uses(found).getFirst().requireRoom(growth);
                 }
             }
         } catch (RefusedException e) {

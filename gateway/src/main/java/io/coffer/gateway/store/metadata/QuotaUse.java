@@ -1,14 +1,16 @@
 package io.coffer.gateway.store.metadata;
 
+import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.Quota;
 import io.coffer.common.metadata.quota.QuotaLimits;
+import io.coffer.common.unit.DataSize;
 
 /**
  * A quota with its present use.
  *
- * @param buckets the holder's number of buckets if the quota limits it, and otherwise 0
+ * @param buckets the holder's number of buckets as in {@link QuotasReply.Counted}
  */
 public record QuotaUse(Quota quota, Quantity used, long buckets) {
     private static final int PERCENT = 100;
@@ -42,7 +44,15 @@ public record QuotaUse(Quota quota, Quantity used, long buckets) {
     void requireRoom(Quantity growth) throws RefusedException {
         Quantity limits = quota.limits().stored();
         if (!left().covers(new Quantity(growth.bytes(), 0))) {
-            throw quota.exceeded("bytes", limits.bytes(), used.bytes(), growth.bytes());
+            String rounded = " Versions and unfinished uploads take %s of %s."
+                    .formatted(
+                            DataSize.ofBytes(used.bytes()).rounded(),
+                            DataSize.ofBytes(limits.bytes()).rounded());
+            throw new RefusedException(
+                    Refusal.QUOTA_EXCEEDED,
+                    quota.exceeded("bytes", limits.bytes(), used.bytes(), growth.bytes())
+                                    .detail()
+                            + rounded);
         }
         if (!left().covers(growth)) {
             throw quota.exceeded("objects", limits.objects(), used.objects(), growth.objects());

@@ -6,6 +6,11 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.common.metadata.quota.Quota;
+import io.coffer.common.metadata.quota.QuotaCommand;
+import io.coffer.common.metadata.quota.QuotaHolder;
+import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.gateway.feature.health.Alarm;
 import io.coffer.gateway.feature.health.AlarmKind;
 import java.util.List;
@@ -37,6 +42,28 @@ final class QuotaRoutesTest extends TenantsFixture {
                         .isEqualTo(100 + level);
             }
         }
+    }
+
+    @Test
+    void aPolicyCanDenyAnAdministratorTheQuotasOfBuckets() {
+        Key tom = user("office", "tom", "TENANT_ADMIN");
+        grant("office", "tom", "{'Effect':'Deny','Action':'admin:SetBucketQuota','Resource':'*'}");
+        use(tom);
+
+        assertThat(send("PUT buckets/lab-data/quota {'bytes':1}").status()).isEqualTo(403);
+        assertThat(send("DELETE buckets/lab-data/quota").status()).isEqualTo(403);
+    }
+
+    @Test
+    void aRecallBeforeTheBucketsWereChargedDoesNotCount() throws Exception {
+        QuotaHolder lab = new QuotaHolder.OfAccount(idOf("lab"));
+        QuotaLimits limits = new QuotaLimits(new Quantity(100, 100), 100, 0, QuotaLimits.Authority.OPERATOR);
+        Quota begun = group.tell(new QuotaCommand.SetQuota(lab, limits)).first().orElseThrow();
+        group.tell(new QuotaCommand.RequestGrant(
+                begun.id(), metadata.allowances().recall(begun), GroupId.ONLY_BUCKETS, Quantity.ZERO));
+        quotaSurvey.run(_ -> true);
+
+        assertThat(quotas.find(lab).orElseThrow().quota().free()).isEqualTo(new Quantity(10, 99));
     }
 
     @Test

@@ -29,6 +29,7 @@ import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,12 +41,12 @@ public final class QuotaRules {
 
     public static Reply apply(Transaction tx, Stamp stamp, QuotaCommand<?> command) throws RefusedException {
         return switch (command) {
-            case QuotaCommand.SetQuota c -> reply(tx, set(tx, stamp, c));
+            case QuotaCommand.SetQuota c -> reply(set(tx, stamp, c));
             case QuotaCommand.ChargeBucket c -> charge(tx, c.bucket());
-            case QuotaCommand.NoteCharged c -> reply(tx, noteCharged(tx, c));
+            case QuotaCommand.NoteCharged c -> reply(noteCharged(tx, c));
             case QuotaCommand.RequestGrant c -> {
                 Quota before = Ledgers.get(tx, c.quota());
-                yield reply(tx, before == null ? null : put(tx, Ledgers.grant(before, c)));
+                yield reply(before == null ? null : put(tx, Ledgers.grant(before, c)));
             }
         };
     }
@@ -187,8 +188,11 @@ public final class QuotaRules {
 
     public static Reply answer(Reader reader, QuotaQuery query) {
         return switch (query) {
-            case QuotaQuery.GetQuota q -> reply(reader, Ledgers.get(reader, q.quota()));
-            case QuotaQuery.FindQuota q -> reply(reader, Ledgers.find(reader, q.holder()));
+            case QuotaQuery.GetQuota q -> reply(Ledgers.get(reader, q.quota()));
+            case QuotaQuery.FindQuota q ->
+                new QuotasReply(Optional.ofNullable(Ledgers.find(reader, q.holder())).stream()
+                        .map(quota -> counted(reader, quota))
+                        .toList());
             case QuotaQuery.ListQuotas q -> list(reader, q);
         };
     }
@@ -206,8 +210,9 @@ public final class QuotaRules {
         return new QuotasReply(page);
     }
 
-    private static Reply reply(Reader reader, @Nullable Quota quota) {
-        return new QuotasReply(quota == null ? List.of() : List.of(counted(reader, quota)));
+    /** Writers get this reply, so it does not count buckets. */
+    private static Reply reply(@Nullable Quota quota) {
+        return new QuotasReply(quota == null ? List.of() : List.of(new QuotasReply.Counted(quota, 0)));
     }
 
     private static QuotasReply.Counted counted(Reader reader, Quota quota) {

@@ -29,6 +29,9 @@ public enum Scope {
                 && !caller.account().tenant().isEmpty();
         if (ofCluster || ofTenant) {
             requireNotDenied(caller, "admin:" + route.name(), "*");
+            if (access.action().startsWith("admin:")) {
+                requireNotDenied(caller, access.action(), "*");
+            }
             return ofCluster ? CLUSTER : TENANT;
         }
         if (access.action().isEmpty()) {
