@@ -52,8 +52,15 @@ final class VolumeKeeperTest {
     private List<DiskStatus> statuses(Node node) {
         return cluster.metadata.map().disks().values().stream()
                 .map(disk -> new DiskStatus(disk.id(), "", disk.state(), DISK_BYTES, DISK_BYTES / 2, 0, 1, "")
-                        .withMembers(sizes))
+                        .withMembers(sizesOn(disk)))
                 .toList();
+    }
+
+    private Map<VolumeId, MemberBytes> sizesOn(Disk disk) {
+        Map<VolumeId, Volume> volumes = cluster.metadata.map().volumes();
+        Map<VolumeId, MemberBytes> held = new HashMap<>(sizes);
+        held.keySet().removeIf(id -> !volumes.get(id).disks().contains(disk.id()));
+        return held;
     }
 
     private void settle() throws Exception {
