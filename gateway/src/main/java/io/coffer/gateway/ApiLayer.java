@@ -188,6 +188,7 @@ final class ApiLayer {
                 store.metadata,
                 info,
                 features.quotas,
+                access.facts,
                 access.audit,
                 parts.clock(),
                 parts.secrets()));

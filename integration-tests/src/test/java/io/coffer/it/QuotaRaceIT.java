@@ -147,9 +147,15 @@ class QuotaRaceIT {
             default -> {
                 RawResponse begun =
                         gateway.request("POST", "/" + target + "?uploads").send();
-                yield begun.status() != 200
-                        ? begun
-                        : put(gateway, target + "?partNumber=1&uploadId=" + begun.element("UploadId"), size);
+                if (begun.status() != 200) {
+                    yield begun;
+                }
+                String part = target + "?partNumber=1&uploadId=" + begun.element("UploadId");
+                yield random.nextBoolean()
+                        ? put(gateway, part, size)
+                        : gateway.request("PUT", "/" + part)
+                                .header("x-amz-copy-source", "race-0/seed")
+                                .send();
             }
         };
     }

@@ -32,7 +32,7 @@ public record DataSize(long bytes) implements Comparable<DataSize> {
         return new DataSize(Math.multiplyExact(count, 1L << 3 * BITS_PER_UNIT));
     }
 
-    /** Units in any case; KB is 1000 and KiB 1024 bytes. A size such as {@code 1.1 KiB} is rounded down. */
+    /** Units in any case; KB is 1000 and KiB or Ki 1024 bytes. A size such as {@code 1.1 KiB} is rounded down. */
     public static DataSize parse(String text) {
         String trimmed = text.strip();
         int split = 0;
@@ -41,7 +41,14 @@ public record DataSize(long bytes) implements Comparable<DataSize> {
         }
         try {
             BigDecimal number = new BigDecimal(trimmed.substring(0, split));
-            long unit = unit(trimmed.substring(split).strip());
+            String name = trimmed.substring(split).strip();
+            if (name.matches("(?i)[KMGTPE]")) {
+                String start = number.toPlainString() + name.toUpperCase(Locale.ROOT);
+                throw new IllegalArgumentException(
+                        "'%s' is ambiguous: write %sB for powers of 1000, or %siB for powers of 1024"
+                                .formatted(text, start, start));
+            }
+            long unit = unit(name);
             BigDecimal bytes = number.multiply(BigDecimal.valueOf(unit));
             return new DataSize((unit == 1 ? bytes : bytes.setScale(0, RoundingMode.DOWN)).longValueExact());
         } catch (NumberFormatException e) {
@@ -57,7 +64,7 @@ public record DataSize(long bytes) implements Comparable<DataSize> {
         }
         long decimal = 1;
         for (int i = 0; i < BINARY.length; i++) {
-            if (name.equalsIgnoreCase(BINARY[i])) {
+            if (name.equalsIgnoreCase(BINARY[i]) || (name + "B").equalsIgnoreCase(BINARY[i])) {
                 return 1L << i * BITS_PER_UNIT;
             }
             if (name.equalsIgnoreCase(DECIMAL[i])) {

@@ -18,6 +18,7 @@ class UnitTest {
         " 1.5 gib , 1610612736",
         "10 GB, 10000000000",
         "1 KB, 1000",
+        "2Gi, 2147483648",
         "1.1 KiB, 1126",
         "4096, 4096",
         "0 B, 0",
@@ -33,6 +34,12 @@ class UnitTest {
         assertThatThrownBy(() -> DataSize.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40M, 40MB, 40MiB", "1.5 t, 1.5TB, 1.5TiB"})
+    void anAmbiguousUnitIsRefusedWithBothReadings(String text, String decimal, String binary) {
+        assertThatThrownBy(() -> DataSize.parse(text)).hasMessageContainingAll("ambiguous", decimal, binary);
     }
 
     @ParameterizedTest

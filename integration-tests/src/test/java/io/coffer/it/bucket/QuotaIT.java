@@ -127,6 +127,12 @@ class QuotaIT {
                         .body(new byte[11])
                         .send(),
                 "needs 11 more");
+        assertExceeds(
+                store.form(bucket, "a")
+                        .field("x-amz-checksum-crc32", "AAAAAA==")
+                        .file("f", new byte[30_000])
+                        .send(),
+                "quota of bytes is 10");
     }
 
     @Test

@@ -136,6 +136,9 @@ class ClusterWalksIT {
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(admin("disk", "drains").findValuesAsString("state"))
                         .containsOnly("EMPTY"));
+        assertThat(cluster.adminList(0, "volumes").toString())
+                .contains("dataserver-4")
+                .doesNotContain("dataserver-1");
         cluster.stop("dataserver-1");
         admin("node", "remove", "dataserver-1");
         awaitWhole();

@@ -9,18 +9,36 @@ import io.coffer.common.metadata.bucket.BucketReply;
 import io.coffer.proto.metadata.CommandMessages;
 import io.coffer.proto.metadata.QuotaMessages;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Commands that change quotas and their ledgers. A reply has no quota if the quota does not exist any more. */
 public sealed interface QuotaCommand<R extends Reply> extends SystemGroupCommand<R> {
-    /** Replaces the limits of a holder. QUOTA_PROTECTED if a higher authority has set them. */
-    record SetQuota(QuotaHolder holder, QuotaLimits limits) implements QuotaCommand<QuotasReply> {
+    /**
+     * Replaces the limits of a holder. QUOTA_PROTECTED if a higher authority has set them.
+     *
+     * @param expected the limits that the sender has read, or null for any. STALE_EPOCH if the holder has others
+     */
+    record SetQuota(
+            QuotaHolder holder,
+            QuotaLimits limits,
+            @Nullable QuotaLimits expected) implements QuotaCommand<QuotasReply> {
+        public SetQuota(QuotaHolder holder, QuotaLimits limits) {
+            this(holder, limits, null);
+        }
+
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
             envelope.getSetQuotaBuilder().setHolder(holder.toMessage()).setLimits(limits.toMessage());
+            if (expected != null) {
+                envelope.getSetQuotaBuilder().setExpected(expected.toMessage());
+            }
         }
 
         public static SetQuota fromMessage(QuotaMessages.SetQuota m) {
-            return new SetQuota(QuotaHolder.fromMessage(m.getHolder()), QuotaLimits.fromMessage(m.getLimits()));
+            return new SetQuota(
+                    QuotaHolder.fromMessage(m.getHolder()),
+                    QuotaLimits.fromMessage(m.getLimits()),
+                    m.hasExpected() ? QuotaLimits.fromMessage(m.getExpected()) : null);
         }
     }
 

@@ -30,15 +30,19 @@ public sealed interface QuotaQuery extends SystemGroupQuery<QuotasReply> {
         }
     }
 
-    /** The quotas with higher ids than {@code after}. A page that is shorter than the limit, at most 1,000, is the last. */
-    record ListQuotas(long after, int limit) implements QuotaQuery {
+    /**
+     * The quotas with higher ids than {@code after}. A page examines at most 1,000, so it may be empty without being the last.
+     *
+     * @param tenant selects the quotas of this tenant, its accounts and their buckets; empty for all
+     */
+    record ListQuotas(String tenant, long after, int limit) implements QuotaQuery {
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getListQuotasBuilder().setAfter(after).setLimit(limit);
+            envelope.getListQuotasBuilder().setTenant(tenant).setAfter(after).setLimit(limit);
         }
 
         public static ListQuotas fromMessage(QuotaMessages.ListQuotas m) {
-            return new ListQuotas(m.getAfter(), m.getLimit());
+            return new ListQuotas(m.getTenant(), m.getAfter(), m.getLimit());
         }
     }
 }

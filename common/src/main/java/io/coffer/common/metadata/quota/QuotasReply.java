@@ -7,8 +7,16 @@ import io.coffer.proto.metadata.ReplyMessages;
 import java.util.List;
 import java.util.Optional;
 
-/** Quotas, in the order of their ids. */
-public record QuotasReply(List<Counted> quotas) implements Reply {
+/**
+ * Quotas, in the order of their ids.
+ *
+ * @param next the id after which the next page of a list begins; 0 if there is none
+ */
+public record QuotasReply(List<Counted> quotas, long next) implements Reply {
+    public QuotasReply(List<Counted> quotas) {
+        this(quotas, 0);
+    }
+
     /** @param buckets the holder's number of buckets if the quota limits it and was found by its holder or listed; otherwise 0 */
     public record Counted(Quota quota, long buckets) {}
 
@@ -18,13 +26,15 @@ public record QuotasReply(List<Counted> quotas) implements Reply {
 
     @Override
     public void writeTo(ReplyMessages.Reply.Builder envelope) {
-        QuotaMessages.QuotasReply.Builder m = envelope.getQuotasBuilder();
+        QuotaMessages.QuotasReply.Builder m = envelope.getQuotasBuilder().setNext(next);
         quotas.forEach(
                 one -> m.addQuotasBuilder().setQuota(one.quota.toMessage()).setBuckets(one.buckets));
     }
 
     public static QuotasReply fromMessage(QuotaMessages.QuotasReply m) {
-        return new QuotasReply(Messages.map(
-                m.getQuotasList(), one -> new Counted(Quota.fromMessage(one.getQuota()), one.getBuckets())));
+        return new QuotasReply(
+                Messages.map(
+                        m.getQuotasList(), one -> new Counted(Quota.fromMessage(one.getQuota()), one.getBuckets())),
+                m.getNext());
     }
 }

@@ -18,37 +18,15 @@ import tools.jackson.databind.node.JsonNodeFactory;
 @Command(
         name = "profile",
         description =
-                "Profiles and profile settings (switches): the S3 dialect of the cluster, a tenant, an account or a bucket.",
+                "Profiles and profile settings (switches): the S3 dialect of the cluster (by default), a tenant, an account or a bucket.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class ProfileCommand extends Noun {
     private static final String PROFILE = "profile";
 
-    /** The level that a command is about; the cluster if none is named. */
-    static final class LevelOptions {
-        @Option(names = "--tenant", paramLabel = "NAME", description = "For this tenant instead of the cluster.")
-        @Nullable
-        String tenant;
-
-        @Option(names = "--account", paramLabel = "NAME", description = "For this account.")
-        @Nullable
-        String account;
-
-        @Option(names = "--bucket", paramLabel = "NAME", description = "For this bucket.")
-        @Nullable
-        String bucket;
-
-        static String[] path(@Nullable LevelOptions level) {
-            if (level == null) {
-                return new String[] {PROFILE};
-            }
-            if (level.tenant != null) {
-                return new String[] {"tenants", level.tenant, PROFILE};
-            }
-            return level.account != null
-                    ? new String[] {"accounts", level.account, PROFILE}
-                    : new String[] {"buckets", String.valueOf(level.bucket), PROFILE};
-        }
+    /** @param level null for the cluster */
+    private static String[] path(@Nullable LevelOptions level) {
+        return level == null ? new String[] {PROFILE} : level.path(PROFILE);
     }
 
     @Command(name = "list", description = "List profiles.", mixinStandardHelpOptions = true)
@@ -77,7 +55,7 @@ final class ProfileCommand extends Noun {
         }
         try (AdminClient client = admin.client()) {
             if (profile == null) {
-                printLevel(client.get(LevelOptions.path(level)), all);
+                printLevel(client.get(path(level)), all);
             } else {
                 printProfile(client.get("profiles", profile));
             }
@@ -176,7 +154,7 @@ final class ProfileCommand extends Noun {
 
     private int change(String method, Map<String, ?> document, @Nullable LevelOptions level) throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            printLevel(Objects.requireNonNull(client.send(method, document, LevelOptions.path(level))), false);
+            printLevel(Objects.requireNonNull(client.send(method, document, path(level))), false);
         }
         return 0;
     }

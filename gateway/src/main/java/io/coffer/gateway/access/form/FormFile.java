@@ -23,7 +23,7 @@ final class FormFile implements ObjectBody {
         this.form = form;
         this.sizes = sizes;
         this.most = form.mostContent();
-        if (most - FormReader.MAX_BYTES_BESIDE_FILE > sizes.max()) {
+        if (minLength() > sizes.max()) {
             throw tooLarge();
         }
         form.enterFile();
@@ -38,6 +38,11 @@ final class FormFile implements ObjectBody {
     @Override
     public boolean mayBeShorter() {
         return true;
+    }
+
+    @Override
+    public long minLength() {
+        return Math.max(0, most - FormReader.MAX_BYTES_BESIDE_FILE);
     }
 
     @Override

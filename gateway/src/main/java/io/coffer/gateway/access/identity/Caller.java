@@ -2,10 +2,16 @@ package io.coffer.gateway.access.identity;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.identity.OperatorRole;
+import io.coffer.gateway.access.auth.ResourceFacts;
+import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ClientInfo;
+import io.coffer.gateway.core.policy.Evaluator;
 import io.coffer.gateway.core.policy.GivenFacts;
 import io.coffer.gateway.core.policy.Principal;
+import io.coffer.gateway.core.policy.Resource;
+import io.coffer.gateway.core.policy.Verdict;
 import io.coffer.gateway.core.sender.Identity;
 import java.util.HashMap;
 import java.util.List;
@@ -58,5 +64,23 @@ public record Caller(Identity.Signed identity, Map<String, List<String>> facts) 
     /** @param user an id, or empty for the account's root */
     public boolean is(AccountId account, String user) {
         return account.equals(identity.accountId()) && user.equals(user());
+    }
+
+    /**
+     * The decision of the caller's policies and the bucket's policy about an action. An operator's role does not count.
+     *
+     * @param key null for the bucket itself
+     */
+    public Verdict verdictOn(Bucket bucket, @Nullable String key, String action, ResourceFacts resources)
+            throws RequestException {
+        Identity.Signed who = identity();
+        return Evaluator.simulate(
+                who.principal(),
+                who.rights(),
+                action,
+                Resource.InS3.of(bucket, key, account().tenant()),
+                facts(),
+                who.rights().isUnlimited() ? null : resources.policy(bucket),
+                bucket.owner());
     }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /** One authenticated call of the admin protocol: its parameters, its caller, and what the caller may do. Used by the call's own thread. */
 final class Call {
-    private static final String ACTION_PREFIX = "admin:";
+    static final String ACTION_PREFIX = "admin:";
     private static final String NO_RESOURCE = "*";
 
     private final Request request;

@@ -4,6 +4,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.trace.Work;
 import io.coffer.gateway.access.auth.AuthSettings;
 import io.coffer.gateway.access.auth.Authenticator;
+import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.request.Authentication;
@@ -61,6 +62,7 @@ public final class MinioAdmin implements ExchangeHandler {
             MetadataService metadata,
             ServerInfo info,
             Quotas quotas,
+            ResourceFacts resources,
             AuditLog audit,
             InstantSource clock,
             SecureRandom secrets) {}
@@ -71,7 +73,7 @@ public final class MinioAdmin implements ExchangeHandler {
         this.withoutRegion = new Authenticator(
                 auth.withRegions(List.of("")), parts.identities().credentials());
         this.withRegion = new Authenticator(auth, parts.identities().credentials());
-        for (MinioRoute route : Routes.all(parts.info(), new QuotaCalls(parts.metadata(), parts.quotas()))) {
+        for (MinioRoute route : Routes.all(parts)) {
             VERSIONS.forEach(
                     version -> routes.put(route.method() + ' ' + PREFIX + version + '/' + route.path(), route));
         }

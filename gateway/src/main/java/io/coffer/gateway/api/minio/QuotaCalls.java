@@ -7,51 +7,66 @@ import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.common.metadata.quota.QuotaLimits;
+import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.IdentityAccess;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.policy.Evaluator;
-import io.coffer.gateway.core.policy.Resource;
 import io.coffer.gateway.core.policy.Verdict;
-import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.io.IOException;
+import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The calls of {@code mc quota}. They know only the limit on a bucket's bytes, where 0 means that there is none. Thread-safe. */
 final class QuotaCalls {
     private static final String HARD = "hard";
+    private static final String GET = "GetBucketQuota";
 
     private final MetadataService metadata;
     private final Quotas quotas;
+    private final ResourceFacts resources;
 
-    QuotaCalls(MetadataService metadata, Quotas quotas) {
+    QuotaCalls(MetadataService metadata, Quotas quotas, ResourceFacts resources) {
         this.metadata = metadata;
         this.quotas = quotas;
+        this.resources = resources;
     }
 
     Answer get(Call call) throws RequestException, RefusedException {
-        call.require("GetBucketQuota");
+        return Answer.json(json(allowed(call, GET)));
+    }
+
+    /** The quota in a list of buckets; empty if it sets no limit on bytes, or if no policy lets the caller read it. */
+    Optional<ObjectNode> listed(Caller caller, Bucket bucket) throws RequestException, RefusedException {
+        boolean shown = !bucket.quotas().isEmpty()
+                && caller.verdictOn(bucket, null, Call.ACTION_PREFIX + GET, resources)
+                        .isAllowed();
+        return shown ? Optional.of(json(bucket)).filter(quota -> quota.has("quotatype")) : Optional.empty();
+    }
+
+    private ObjectNode json(Bucket bucket) throws RequestException, RefusedException {
         long bytes =
-                limits(new QuotaHolder.OfBucket(bucket(call).id())).stored().bytes();
+                quotas.limits(new QuotaHolder.OfBucket(bucket.id())).stored().bytes();
         boolean limited = bytes != QuotaLimits.UNLIMITED;
         long size = limited ? bytes : 0;
         ObjectNode answer = Answer.object().put("quota", size).put("size", size);
-        return Answer.json(limited ? answer.put("quotatype", HARD) : answer);
+        return limited ? answer.put("quotatype", HARD) : answer;
     }
 
     /** Keeps the quota's other limits. */
     Answer set(Call call) throws MinioException, RequestException, RefusedException, IOException {
-        call.require("SetBucketQuota");
-        Bucket named = bucket(call);
-        requireAllowedOn(named, call.caller());
-        QuotaHolder bucket = new QuotaHolder.OfBucket(named.id());
+        QuotaHolder bucket =
+                new QuotaHolder.OfBucket(allowed(call, "SetBucketQuota").id());
         long bytes = bytes(call.body().fields());
-        QuotaLimits old = limits(bucket);
-        Quantity stored = new Quantity(bytes, old.stored().objects());
-        quotas.set(bucket, new QuotaLimits(stored, old.buckets(), old.softPercent(), authority(call.caller())));
+        quotas.change(
+                bucket,
+                old -> new QuotaLimits(
+                        new Quantity(bytes, old.stored().objects()),
+                        old.buckets(),
+                        old.softPercent(),
+                        authority(call.caller())));
         return Answer.ok();
     }
 
@@ -79,21 +94,15 @@ final class QuotaCalls {
         return bucket;
     }
 
-    /** Other actions of this protocol ignore the resources of a statement. This one honours them, as the admin API does. */
-    private static void requireAllowedOn(Bucket bucket, Caller caller) throws RequestException {
-        Identity.Signed who = caller.identity();
-        Resource resource = Resource.InS3.of(bucket, null, caller.account().tenant());
-        Verdict verdict = Evaluator.simulate(
-                who.principal(), who.rights(), "admin:SetBucketQuota", resource, caller.facts(), null, bucket.owner());
-        if (!verdict.isAllowed() && authority(caller) == QuotaLimits.Authority.ACCOUNT) {
+    /** Other actions of this protocol ignore the resources of a statement. These honour them, as the admin API does. */
+    private Bucket allowed(Call call, String action) throws RequestException {
+        call.require(action);
+        Bucket bucket = bucket(call);
+        Verdict verdict = call.caller().verdictOn(bucket, null, Call.ACTION_PREFIX + action, resources);
+        if (!verdict.isAllowed() && authority(call.caller()) == QuotaLimits.Authority.ACCOUNT) {
             throw new RequestException(RequestError.ACCESS_DENIED).because(verdict.why());
         }
-    }
-
-    private QuotaLimits limits(QuotaHolder bucket) throws RefusedException, RequestException {
-        return quotas.find(bucket)
-                .map(use -> use.quota().limits())
-                .orElseGet(() -> QuotaLimits.none(QuotaLimits.Authority.ACCOUNT));
+        return bucket;
     }
 
     private static QuotaLimits.Authority authority(Caller caller) {

@@ -6,10 +6,13 @@ import java.util.List;
 final class Routes {
     private Routes() {}
 
-    static List<MinioRoute> all(ServerInfo info, QuotaCalls quotas) {
+    static List<MinioRoute> all(MinioAdmin.Parts parts) {
+        QuotaCalls quotas = new QuotaCalls(parts.metadata(), parts.quotas(), parts.resources());
+        UsageCalls usage = new UsageCalls(parts.info(), quotas, parts.resources());
         return List.of(
-                new MinioRoute("GET", "info", "ServerInfo", info::answer),
-                new MinioRoute("GET", "datausageinfo", "DataUsageInfo", info::dataUsage),
+                new MinioRoute("GET", "info", "ServerInfo", parts.info()::answer),
+                new MinioRoute("GET", "datausageinfo", "DataUsageInfo", usage::dataUsage),
+                new MinioRoute("GET", "accountinfo", "AccountInfo", usage::accountInfo),
                 new MinioRoute("GET", "get-bucket-quota", "GetBucketQuota", quotas::get),
                 new MinioRoute("PUT", "set-bucket-quota", "SetBucketQuota", quotas::set),
                 new MinioRoute("PUT", "add-user", "AddUser", UserCalls::add),

@@ -72,33 +72,6 @@ public final class ServerInfo {
                         : ofAccount(caller.account().id(), call.host()));
     }
 
-    /** The sizes of the buckets of the caller's account. */
-    Answer dataUsage(Call call) throws RefusedException, RequestException, MinioException {
-        call.require("DataUsageInfo");
-        BucketsReply page = buckets(call.caller().account().id(), "");
-        if (page.truncated()) {
-            throw MinioException.invalid(
-                    "Sizes are listed for at most " + MAX_COUNTED_BUCKETS + " buckets; see 'coffer admin usage'.");
-        }
-        ObjectNode info = Answer.object().put("lastUpdate", Answer.time(clock.millis()));
-        ObjectNode each = info.putObject("bucketsUsageInfo");
-        ObjectNode sizes = info.putObject("bucketsSizes");
-        long allObjects = 0;
-        long allBytes = 0;
-        for (Bucket bucket : page.buckets()) {
-            List<UsageReply> usage = usage(List.of(bucket));
-            long objects = usage.stream().mapToLong(UsageReply::objects).sum();
-            long bytes = usage.stream().mapToLong(UsageReply::bytes).sum();
-            each.putObject(bucket.name()).put("size", bytes).put("objectsCount", objects);
-            sizes.put(bucket.name(), bytes);
-            allObjects += objects;
-            allBytes += bytes;
-        }
-        return Answer.json(info.put("bucketsCount", page.buckets().size())
-                .put("objectsCount", allObjects)
-                .put("objectsTotalSize", allBytes));
-    }
-
     private ObjectNode ofAccount(AccountId account, String host) throws RefusedException, RequestException {
         ObjectNode info = contents(account);
         info.putObject("backend").put("backendType", "Unknown");
@@ -196,11 +169,11 @@ public final class ServerInfo {
         return info;
     }
 
-    private BucketsReply buckets(@Nullable AccountId owner, String after) throws RefusedException, RequestException {
+    BucketsReply buckets(@Nullable AccountId owner, String after) throws RefusedException, RequestException {
         return service.list(owner, "", after, "", MAX_COUNTED_BUCKETS);
     }
 
-    private List<UsageReply> usage(List<Bucket> buckets) throws RefusedException, RequestException {
+    List<UsageReply> usage(List<Bucket> buckets) throws RefusedException, RequestException {
         List<UsageReply> usage = new ArrayList<>();
         for (Bucket bucket : buckets) {
             if (bucket.state() == Bucket.State.ACTIVE) {

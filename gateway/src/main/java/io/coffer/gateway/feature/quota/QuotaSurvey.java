@@ -3,7 +3,6 @@ package io.coffer.gateway.feature.quota;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Step;
-import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.common.metadata.quota.QuotasReply;
@@ -59,20 +58,40 @@ public final class QuotaSurvey implements Measured {
                 .abandonedAfter(Duration.ZERO);
     }
 
-    /** @param isOwn tells by its id whether this gateway finishes the change of a quota */
+    /**
+     * Makes one pass. A change that cannot be finished fails the pass only after all other work is done.
+     *
+     * @param isOwn tells by its id whether this gateway finishes the change of a quota
+     */
     public void run(LongPredicate isOwn) throws RefusedException, RequestException {
-        List<QuotaUse> all = new ArrayList<>();
-        long after = 0;
-        do {
-            QuotasReply page = quotas.page(after, Query.MAX_PAGE);
+        List<QuotasReply> pages = new ArrayList<>(List.of(quotas.page(0)));
+        while (pages.getLast().next() != 0) {
+            pages.add(quotas.page(pages.getLast().next()));
+        }
+        RuntimeException failure = null;
+        for (QuotasReply page : pages) {
             for (QuotasReply.Counted one : page.quotas()) {
-                quotas.enforce(Optional.of(one.quota()).filter(quota -> isOwn.test(quota.id())));
+                try {
+                    quotas.enforce(Optional.of(one.quota()).filter(quota -> isOwn.test(quota.id())));
+                } catch (RefusedException | RequestException | RuntimeException e) {
+                    failure = new IllegalStateException(
+                            "the change of the quota of %s %s is unfinished: %s"
+                                    .formatted(
+                                            one.quota().holder().kind(),
+                                            one.quota().name(),
+                                            e.getMessage()),
+                            e);
+                }
             }
-            Quotas.Listed listed = quotas.listed(page, Query.MAX_PAGE);
-            all.addAll(listed.quotas());
-            after = listed.next();
-        } while (after != 0);
+        }
+        List<QuotaUse> all = new ArrayList<>();
+        for (QuotasReply page : pages) {
+            all.addAll(quotas.limiting(page));
+        }
         latest = all;
+        if (failure != null) {
+            throw failure;
+        }
     }
 
     /** The quotas that had reached their soft level at the last survey. */

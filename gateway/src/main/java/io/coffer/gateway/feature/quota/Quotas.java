@@ -4,6 +4,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -32,11 +33,20 @@ public final class Quotas {
     /** The buckets that are charged at the same time. */
     private static final int BUCKETS_PER_PAGE = 64;
 
+    /** How often a change is tried while others change the same quota. */
+    private static final int MAX_ATTEMPTS = 32;
+
     private final MetadataService metadata;
     private final BucketService buckets;
 
     /** @param next the id after which the next page begins; 0 after the last page */
     public record Listed(List<QuotaUse> quotas, long next) {}
+
+    /** Computes new limits from the present ones. It may be called several times. */
+    @FunctionalInterface
+    public interface Change<E extends Exception> {
+        QuotaLimits of(QuotaLimits before) throws E;
+    }
 
     public Quotas(MetadataService metadata, BucketService buckets) {
         this.metadata = metadata;
@@ -46,6 +56,33 @@ public final class Quotas {
     /** Replaces a holder's limits. They hold for every write when this returns. QUOTA_PROTECTED, VERSION_TOO_LOW. */
     public void set(QuotaHolder holder, QuotaLimits limits) throws RefusedException, RequestException {
         enforce(metadata.submit(new QuotaCommand.SetQuota(holder, limits)).first());
+    }
+
+    /** Like {@link #set}, but it starts from the stored limits, so that no concurrent change is lost. */
+    public <E extends Exception> void change(QuotaHolder holder, Change<E> change)
+            throws E, RefusedException, RequestException {
+        for (int attempt = 1; ; attempt++) {
+            QuotaLimits before = limits(holder);
+            QuotaLimits after = change.of(before);
+            try {
+                enforce(metadata.submit(new QuotaCommand.SetQuota(holder, after, before))
+                        .first());
+                return;
+            } catch (RefusedException e) {
+                if (e.refusal() != Refusal.STALE_EPOCH || attempt == MAX_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** A holder's limits, which are all unlimited if it has no quota. */
+    public QuotaLimits limits(QuotaHolder holder) throws RefusedException, RequestException {
+        return ask(new QuotaQuery.FindQuota(holder))
+                .first()
+                .map(Quota::limits)
+                .filter(limits -> !limits.isUnlimited())
+                .orElseGet(() -> QuotaLimits.none(QuotaLimits.Authority.ACCOUNT));
     }
 
     /** Finishes the change of a holder's quota that the move of an account has begun. */
@@ -126,25 +163,18 @@ public final class Quotas {
         return limiting(ask(new QuotaQuery.FindQuota(holder))).stream().findFirst();
     }
 
-    /** A page of all quotas, with the oldest first. */
-    public Listed list(long after, int limit) throws RefusedException, RequestException {
-        return listed(page(after, limit), limit);
+    /** A page of the quotas within a tenant, or of all quotas if its name is empty, with the oldest first. */
+    public Listed list(String tenant, long after, int limit) throws RefusedException, RequestException {
+        QuotasReply page = ask(new QuotaQuery.ListQuotas(tenant, after, limit));
+        return new Listed(limiting(page), page.next());
     }
 
-    QuotasReply page(long after, int limit) throws RefusedException, RequestException {
-        return ask(new QuotaQuery.ListQuotas(after, limit));
+    QuotasReply page(long after) throws RefusedException, RequestException {
+        return ask(new QuotaQuery.ListQuotas("", after, Query.MAX_PAGE));
     }
 
-    Listed listed(QuotasReply page, int limit) throws RefusedException, RequestException {
-        return new Listed(
-                limiting(page),
-                page.quotas().size() < limit
-                        ? 0
-                        : page.quotas().getLast().quota().id());
-    }
-
-    /** Leaves out the quotas that are being removed. */
-    private List<QuotaUse> limiting(QuotasReply quotas) throws RefusedException, RequestException {
+    /** Reads the use of quotas, and leaves out those that are being removed. */
+    List<QuotaUse> limiting(QuotasReply quotas) throws RefusedException, RequestException {
         return metadata.allowances().uses(quotas).stream()
                 .filter(use -> !use.quota().limits().isUnlimited())
                 .toList();

@@ -7,10 +7,6 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketCommand;
-import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.common.metadata.bucket.PartitionCommand;
-import io.coffer.common.metadata.bucket.PartitionSettings;
 import io.coffer.common.metadata.quota.Allowance;
 import io.coffer.common.metadata.quota.GetAllowances;
 import io.coffer.common.metadata.quota.LedgerEntry;
@@ -42,6 +38,9 @@ public final class Allowances {
     private final MetadataService metadata;
     private final Recent<Place, Allowance> recent;
 
+    /** The part of each quota that is not granted. Replacements never ask for a grant, so their group may have no room. */
+    private final Recent<Long, Quantity> recentlyFree;
+
     private record Place(long quota, GroupId group) {}
 
     /** Computes the net growth of a write, which may take a lookup. */
@@ -53,6 +52,7 @@ public final class Allowances {
     Allowances(MetadataService metadata, InstantSource clock) {
         this.metadata = metadata;
         this.recent = new Recent<>(clock);
+        this.recentlyFree = new Recent<>(clock);
     }
 
     /** Commits a command, and first fetches the grants that its group lacks for it. QUOTA_EXCEEDED, or NO_ALLOWANCE if it gets none. */
@@ -62,8 +62,12 @@ public final class Allowances {
             try {
                 return metadata.submit(group, command);
             } catch (RefusedException refused) {
-                if (refused.refusal() != Refusal.NO_ALLOWANCE || attempt == MAX_ATTEMPTS) {
+                if (refused.refusal() != Refusal.NO_ALLOWANCE) {
                     throw refused;
+                }
+                if (attempt == MAX_ATTEMPTS) {
+                    throw new RefusedException(
+                            Refusal.NO_ALLOWANCE, "other writers took the room " + attempt + " times");
                 }
                 try {
                     if (attempt > UNPAUSED_ATTEMPTS) {
@@ -72,9 +76,9 @@ public final class Allowances {
                                 Duration.ofMillis(ThreadLocalRandom.current().nextInt(MAX_PAUSE_MILLIS)));
                     }
                     refill(bucket, group, Shortfall.of(refused));
-                } catch (RequestException _) {
-                    // Unlike this failure, the refusal tells the caller that it may free the bytes of the command.
-                    throw refused;
+                } catch (RequestException e) {
+                    // Unlike this failure, a refusal tells the caller that it may free the bytes of the command.
+                    throw new RefusedException(Refusal.NO_ALLOWANCE, e.error().code() + ": " + e.why());
                 }
             }
         }
@@ -106,6 +110,7 @@ public final class Allowances {
         }
         metadata.submit(group, new SetAllowance(quota.id(), quota.entry(group).granted(), false));
         recent.forget(new Place(quota.id(), group));
+        recentlyFree.forget(quota.id());
     }
 
     /** Takes the room of all groups away. The ledger learns of it from the returned entries. */
@@ -118,6 +123,7 @@ public final class Allowances {
             recalls.add(new LedgerEntry(entry.group(), entry.granted(), recalled, quota.epoch()));
             recent.forget(new Place(quota.id(), entry.group()));
         }
+        recentlyFree.forget(quota.id());
         return recalls;
     }
 
@@ -125,19 +131,9 @@ public final class Allowances {
     public void charge(BucketId id) throws RefusedException, RequestException {
         try {
             Bucket bucket = metadata.submit(new QuotaCommand.ChargeBucket(id)).bucket();
-            if (!bucket.settings().isPending()) {
-                return;
+            if (bucket.settings().isPending()) {
+                PendingSettings.apply(metadata, bucket);
             }
-            PartitionSettings settings = bucket.settings().partition();
-            for (Partition partition : bucket.partitions()) {
-                // The creator of a new bucket may still be about to open its partitions with older settings.
-                metadata.submit(
-                        partition.group(),
-                        bucket.state() == Bucket.State.CREATING
-                                ? new PartitionCommand.OpenPartition(id, partition, settings)
-                                : new PartitionCommand.ApplySettings(id, partition.id(), settings));
-            }
-            metadata.submit(new BucketCommand.NoteSettingsApplied(id, settings.revision()));
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.NO_SUCH_BUCKET && e.refusal() != Refusal.WRONG_PARTITION) {
                 throw e;
@@ -191,16 +187,16 @@ public final class Allowances {
             for (long id : bucket.quotas()) {
                 Place place =
                         new Place(id, MetadataService.partitionOf(bucket, key).group());
-                if (recent.get(place, () -> read(place)).room().covers(most)) {
+                if (recent.get(place, () -> read(place)).room().covers(most)
+                        || recentlyFree.get(id, () -> readFree(id)).covers(most)) {
                     continue;
                 }
-                QuotasReply found = metadata.query(new QuotaQuery.GetQuota(id));
-                if (found.first().filter(quota -> !quota.free().covers(most)).isPresent()) {
-                    Quantity growth = exact.get();
-                    if (growth.equals(Quantity.ZERO)) {
-                        return;
-                    }
-                    uses(found).getFirst().requireRoom(growth);
+                Quantity growth = exact.get();
+                if (growth.equals(Quantity.ZERO)) {
+                    return;
+                }
+                for (QuotaUse use : uses(metadata.query(new QuotaQuery.GetQuota(id)))) {
+                    use.requireRoom(growth);
                 }
             }
         } catch (RefusedException e) {
@@ -213,6 +209,17 @@ public final class Allowances {
             return metadata.query(place.group(), new GetAllowances(List.of(place.quota())))
                     .allowances()
                     .getFirst();
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
+    private Quantity readFree(long quota) throws RequestException {
+        try {
+            return metadata.query(new QuotaQuery.GetQuota(quota))
+                    .first()
+                    .map(Quota::free)
+                    .orElse(Quantity.ZERO);
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }

@@ -22,7 +22,9 @@ public final class Refusals {
             case TOO_MANY_BUCKETS -> new RequestException(RequestError.TOO_MANY_BUCKETS);
             case QUOTA_EXCEEDED -> new RequestException(RequestError.QUOTA_EXCEEDED, refused.detail());
             case QUOTA_PROTECTED -> new RequestException(RequestError.ACCESS_DENIED, refused.detail());
-            case NO_ALLOWANCE -> new RequestException(RequestError.SLOW_DOWN);
+            case NO_ALLOWANCE ->
+                new RequestException(RequestError.SLOW_DOWN)
+                        .because("a quota could not grant room: " + refused.detail());
             case OBJECT_LOCKED ->
                 new RequestException(
                         RequestError.ACCESS_DENIED, "Access Denied because object protected by object lock.");

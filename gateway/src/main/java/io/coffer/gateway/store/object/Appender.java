@@ -10,7 +10,6 @@ import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
-import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.AppendableObjects;
@@ -48,15 +47,13 @@ final class Appender {
             throws RequestException, IOException {
         long length = body.bytes().length();
         ingest.checkEarly(object, length);
-        Quantity added = new Quantity(length, 0);
-        metadata.allowances().checkEarly(object.bucket(), object.key(), added, () -> added);
         WriteCondition condition = rules.onlyAppendable() ? checkAppendable(object, rules) : object.condition();
         if (!rules.onlyAppendable() && length >= LONG_BODY && rules.offset() != AppendRules.ANYWHERE) {
             checkOffset(current(object), rules);
         }
         try {
             return ingest.receive(
-                    ingest.admit(object, length, false),
+                    ingest.admitAppend(object, BodyIngest.Addition.of(body)),
                     body,
                     object.encryption(),
                     (stored, digests) -> commit(object, condition, rules, body.expected(), stored, digests),

@@ -4,7 +4,6 @@ import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Versioning;
-import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.PutReply;
@@ -20,7 +19,6 @@ import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.WriteConditions;
-import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.compression.Compressibility;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.payload.BodyDigests;
@@ -47,6 +45,27 @@ final class BodyIngest {
      */
     record Target(Bucket bucket, String key, boolean compress) {}
 
+    /**
+     * The bytes that a write adds. The two lengths differ only for a form upload.
+     *
+     * @param shared whether the bytes are stored already and only get another reference
+     */
+    record Addition(long minLength, long maxLength, boolean shared) {
+        static Addition of(IncomingBody body) {
+            return new Addition(body.bytes().minLength(), body.bytes().length(), false);
+        }
+
+        static Addition copied(long length, boolean shared) {
+            return new Addition(length, length, shared);
+        }
+    }
+
+    /** Looks up the use of quotas that a write frees by replacing a version or a part. */
+    @FunctionalInterface
+    private interface Replaced {
+        Quantity find() throws RequestException;
+    }
+
     /** Commits a body that is durable and matches its digests. */
     @FunctionalInterface
     interface Commit<R> {
@@ -56,70 +75,71 @@ final class BodyIngest {
     /**
      * Every object, part, append and copy passes here before its body is read or its first byte is stored. A limit on the size of uploads belongs here.
      *
-     * @param length of the bytes that the write adds; for a form upload, an upper bound
-     * @param shared whether the bytes are stored already and only get another reference
-     * @param switches those of the bucket
+     * @param objects the number of objects that the write certainly stores
      */
-    private Target admit(
-            Bucket bucket, String key, long length, boolean shared, ObjectAttributes attributes, Switches switches)
-            throws RequestException {
-        if (!shared) {
-            ObjectLimits.checkPutSize(length);
+    private Target admit(Target target, Addition bytes, int objects, Replaced replaced) throws RequestException {
+        if (!bytes.shared()) {
+            ObjectLimits.checkPutSize(bytes.maxLength());
         }
-        return new Target(bucket, key, Compressibility.isWorthTrying(switches, attributes, metadata));
+        Quantity added = new Quantity(bytes.minLength(), objects);
+        metadata.allowances().checkEarly(target.bucket(), target.key(), added, () -> added.above(replaced.find()));
+        return target;
     }
 
-    Target admit(NewObject object, long length, boolean shared) throws RequestException {
-        return admit(object.bucket(), object.key(), length, shared, object.attributes(), object.switches());
+    Target admit(NewObject object, Addition bytes) throws RequestException {
+        return admit(target(object), bytes, 1, () -> replacedBy(object));
     }
 
-    Target admit(NewPart part, long length, boolean shared) throws RequestException {
+    Target admit(NewPart part, Addition bytes) throws RequestException {
         Upload upload = part.upload();
-        return admit(part.bucket(), upload.key(), length, shared, upload.attributes(), part.switches());
+        boolean compress = Compressibility.isWorthTrying(part.switches(), upload.attributes(), metadata);
+        return admit(new Target(part.bucket(), upload.key(), compress), bytes, 0, () -> replacedBy(part));
     }
 
-    /** Refuses an object that certainly exceeds a quota. The version that it replaces makes room for it. */
-    void checkQuotas(NewObject object, long length) throws RequestException {
-        Bucket bucket = object.bucket();
-        Quantity most = new Quantity(length, 1);
-        metadata.allowances().checkEarly(bucket, object.key(), most, () -> {
-            ObjectVersion replaced = bucket.versioning() == Versioning.ENABLED ? null : nullVersion(object);
-            return replaced == null ? most : most.above(new Quantity(replaced.size(), 1));
-        });
+    Target admitAppend(NewObject object, Addition bytes) throws RequestException {
+        return admit(target(object), bytes, 0, () -> Quantity.ZERO);
     }
 
-    private @Nullable ObjectVersion nullVersion(NewObject object) throws RequestException {
+    private Target target(NewObject object) throws RequestException {
+        return new Target(
+                object.bucket(),
+                object.key(),
+                Compressibility.isWorthTrying(object.switches(), object.attributes(), metadata));
+    }
+
+    private Quantity replacedBy(NewObject object) throws RequestException {
+        if (object.bucket().versioning() == Versioning.ENABLED) {
+            return Quantity.ZERO;
+        }
         try {
-            return lookup.find(object.bucket(), object.key(), VersionSelector.NULL);
+            ObjectVersion replaced = lookup.find(object.bucket(), object.key(), VersionSelector.NULL);
+            return replaced == null ? Quantity.ZERO : new Quantity(replaced.size(), 1);
         } catch (RequestException e) {
             if (e.error() == RequestError.NO_SUCH_VERSION) {
-                return null;
+                return Quantity.ZERO;
             }
             throw e;
         }
     }
 
-    /** The same for a part, which may replace one with its number. */
-    void checkQuotas(NewPart part, long length) throws RequestException {
+    private Quantity replacedBy(NewPart part) throws RequestException {
         Upload upload = part.upload();
-        metadata.allowances().checkEarly(part.bucket(), upload.key(), new Quantity(length, 0), () -> {
-            try {
-                long replaced = metadata
-                        .query(
-                                part.bucket(),
-                                upload.key(),
-                                partition -> new UploadQuery.ListParts(
-                                        partition, upload.key(), upload.id(), part.number() - 1, 1))
-                        .parts()
-                        .stream()
-                        .filter(found -> found.number() == part.number())
-                        .mapToLong(ObjectPart::size)
-                        .sum();
-                return new Quantity(Math.max(0, length - replaced), 0);
-            } catch (RefusedException e) {
-                throw ObjectErrors.refused(e, upload.key(), upload.id().toString());
-            }
-        });
+        try {
+            long bytes = metadata
+                    .query(
+                            part.bucket(),
+                            upload.key(),
+                            partition -> new UploadQuery.ListParts(
+                                    partition, upload.key(), upload.id(), part.number() - 1, 1))
+                    .parts()
+                    .stream()
+                    .filter(found -> found.number() == part.number())
+                    .mapToLong(ObjectPart::size)
+                    .sum();
+            return new Quantity(bytes, 0);
+        } catch (RefusedException e) {
+            throw ObjectErrors.refused(e, upload.key(), upload.id().toString());
+        }
     }
 
     /**

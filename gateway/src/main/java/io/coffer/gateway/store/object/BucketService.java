@@ -26,6 +26,7 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.PendingSettings;
 import io.coffer.gateway.store.metadata.Refusals;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -194,14 +195,8 @@ public final class BucketService {
         if (!bucket.settings().isPending()) {
             return;
         }
-        PartitionSettings told = bucket.settings().partition();
         try {
-            for (Partition partition : bucket.partitions()) {
-                metadata.submit(
-                        partition.group(), new PartitionCommand.ApplySettings(bucket.id(), partition.id(), told));
-            }
-            buckets.put(metadata.submit(new BucketCommand.NoteSettingsApplied(bucket.id(), told.revision()))
-                    .bucket());
+            buckets.put(PendingSettings.apply(metadata, bucket));
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }

@@ -97,7 +97,7 @@ final class Copies {
         if (!shared) {
             ObjectLimits.checkCopySize(size);
         }
-        BodyIngest.Target target = ingest.admit(copy.target(), size, shared);
+        BodyIngest.Target target = ingest.admit(copy.target(), BodyIngest.Addition.copied(size, shared));
         ChecksumAlgorithm wanted = copy.checksumAlgorithm();
         try (BodyDigests digests =
                         copy.mustRead() || encryption.needsMd5(version) ? digests(size, chosen, wanted) : null;
@@ -119,7 +119,8 @@ final class Copies {
         SourceRange range = copy.range();
         CopyEncryption encryption = copy.encryption();
         WriteEncryption chosen = encryption.chosen();
-        BodyIngest.Target target = ingest.admit(copy.target(), range.length(), shares(copy));
+        BodyIngest.Target target =
+                ingest.admit(copy.target(), BodyIngest.Addition.copied(range.length(), shares(copy)));
         ChecksumAlgorithm wanted = copy.target().upload().checksumAlgorithm();
         boolean reads = copy.mustRead() || encryption.needsMd5(range.source().version());
         try (BodyDigests digests = reads ? digests(range.length(), chosen, wanted) : null;

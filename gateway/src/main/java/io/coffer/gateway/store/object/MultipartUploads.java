@@ -86,10 +86,9 @@ public final class MultipartUploads {
         Upload upload = part.upload();
         Optional<ChecksumAlgorithm> named = body.expected().algorithm();
         ChecksumAlgorithm algorithm = checksums.algorithmOfPart(upload, named.orElse(null));
-        ingest.checkQuotas(part, body.bytes().length());
         try {
             return ingest.receive(
-                    ingest.admit(part, body.bytes().length(), false),
+                    ingest.admit(part, BodyIngest.Addition.of(body)),
                     body,
                     part.encryption(),
                     (stored, digests) -> {

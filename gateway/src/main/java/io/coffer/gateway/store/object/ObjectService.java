@@ -161,10 +161,9 @@ public final class ObjectService {
         checksums.requireStorable(named);
         ChecksumAlgorithm algorithm = named == null ? ChecksumAlgorithm.DEFAULT : named;
         ingest.checkEarly(object, length);
-        ingest.checkQuotas(object, body.bytes().mayBeShorter() ? 0 : length);
         try {
             return ingest.receive(
-                    ingest.admit(object, length, false),
+                    ingest.admit(object, BodyIngest.Addition.of(body)),
                     body,
                     object.encryption(),
                     (stored, digests) -> ingest.commitObject(
@@ -191,7 +190,6 @@ public final class ObjectService {
         boolean slow = copies.readsBytes(copy);
         if (slow) {
             ingest.checkEarly(copy.target(), 0);
-            ingest.checkQuotas(copy.target(), copy.source().version().size());
         }
         return slow;
     }

@@ -18,6 +18,11 @@ public interface ObjectBody {
         return false;
     }
 
+    /** The least length that the body can have if it is valid. */
+    default long minLength() {
+        return mayBeShorter() ? 0 : Math.max(0, length());
+    }
+
     /**
      * The next bytes, at least one, or null at the verified end. Lent until the next call.
      *

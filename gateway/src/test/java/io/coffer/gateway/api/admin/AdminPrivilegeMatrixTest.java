@@ -163,15 +163,18 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FOR       GET profile
             F         PUT profile {}
             F         PATCH profile {}
-            FOR       GET quotas
+            FORTt     GET quotas
             FORT      GET tenants/campus/quota
             F         PUT tenants/campus/quota {'bytes':1}
+            F         PATCH tenants/campus/quota {'bytes':1}
             F         DELETE tenants/campus/quota
             FORTALP   GET accounts/lab/quota
             FT        PUT accounts/lab/quota {'bytes':1}
+            FT        PATCH accounts/lab/quota {'bytes':1}
             FT        DELETE accounts/lab/quota
             FORTAL    GET buckets/lab-data/quota
             FTAL      PUT buckets/lab-data/quota {'bytes':1}
+            FTAL      PATCH buckets/lab-data/quota {'bytes':1}
             FTAL      DELETE buckets/lab-data/quota
             FORT      GET tenants/campus/profile
             F         PUT tenants/campus/profile {}

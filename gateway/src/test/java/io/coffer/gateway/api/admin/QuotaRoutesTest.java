@@ -1,18 +1,28 @@
 package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.id.UploadId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.Quota;
 import io.coffer.common.metadata.quota.QuotaCommand;
 import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.common.metadata.quota.QuotaLimits;
+import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.gateway.feature.health.Alarm;
 import io.coffer.gateway.feature.health.AlarmKind;
+import io.coffer.gateway.store.metadata.Refusals;
+import io.coffer.metaserver.memory.Interceptor;
+import io.coffer.metaserver.memory.MetadataCall;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +46,8 @@ final class QuotaRoutesTest extends TenantsFixture {
             for (Key lower : rising.subList(0, level)) {
                 use(lower);
                 assertThat(send("PUT buckets/lab-data/quota {'bytes':999}").status())
+                        .isEqualTo(403);
+                assertThat(send("PATCH buckets/lab-data/quota {'objects':9}").status())
                         .isEqualTo(403);
                 assertThat(send("DELETE buckets/lab-data/quota").status()).isEqualTo(403);
                 assertThat(call("GET buckets/lab-data/quota").get("bytes").asLong())
@@ -98,6 +110,102 @@ final class QuotaRoutesTest extends TenantsFixture {
                 .containsExactly("tenant campus");
     }
 
+    @Test
+    void aPatchKeepsAConcurrentChangeAndRemovesTheQuotaWithItsLastLimit() {
+        QuotaHolder lab = new QuotaHolder.OfAccount(idOf("lab"));
+        QuotaLimits other = new QuotaLimits(new Quantity(1, 20), 3, 80, QuotaLimits.Authority.OPERATOR);
+        group.intercept(Interceptor.before(_ -> group.tell(new QuotaCommand.SetQuota(lab, other)))
+                .times(1)
+                .when(call -> call.message() instanceof QuotaCommand.SetQuota));
+
+        assertThat(call("PATCH accounts/lab/quota {'bytes':500,'unset':'buckets'}")
+                        .toString())
+                .contains("\"bytes\":500", "\"objects\":20", "\"buckets\":null", "\"softPercent\":80");
+        assertThat(send("PATCH accounts/lab/quota {'unset':'bytes,objects'}").status())
+                .isEqualTo(204);
+        assertThat(group.bucket("lab-data").quotas()).isEmpty();
+    }
+
+    @Test
+    void aTenantsAdministratorListsOnlyTheQuotasWithinTheTenant() {
+        group.given().bucket("shop-data", idOf("shop"));
+        for (String holder : List.of(
+                "tenants/mall",
+                "tenants/campus",
+                "accounts/shop",
+                "accounts/root",
+                "accounts/lab",
+                "buckets/lab-data",
+                "buckets/shop-data")) {
+            call("PUT " + holder + "/quota {'bytes':100}");
+        }
+        use(user("office", "tom", "TENANT_ADMIN"));
+
+        assertThat(all("quotas?limit=1", "name")).containsExactly("campus", "lab", "lab-data");
+    }
+
+    @Test
+    void readingTheQuotaOfABucketNeedsItsActionOnThatBucket() {
+        group.given().bucket("lab-logs", idOf("lab"));
+        Key ann = user("lab", "ann", "NONE");
+        grant("lab", "ann", "{'Effect':'Allow','Action':'admin:GetBucketQuota','Resource':'arn:aws:s3:::lab-data'}");
+        use(ann);
+
+        assertThat(send("GET buckets/lab-data/quota").status()).isEqualTo(204);
+        assertThat(send("GET buckets/lab-logs/quota").status()).isEqualTo(403);
+    }
+
+    @Test
+    void theSurveyGoesOnAfterAFailingQuota() {
+        QuotaLimits limits = new QuotaLimits(new Quantity(100, 100), 100, 50, QuotaLimits.Authority.OPERATOR);
+        group.tell(new QuotaCommand.SetQuota(new QuotaHolder.OfTenant("mall"), limits));
+        group.tell(new QuotaCommand.SetQuota(new QuotaHolder.OfTenant("campus"), limits));
+        group.intercept(Interceptor.failing(new RefusedException(Refusal.NO_SPACE))
+                .times(1)
+                .when(MetadataCall::isCommand));
+
+        assertThatThrownBy(() -> quotaSurvey.run(_ -> true)).hasMessageContainingAll("tenant mall", "NO_SPACE");
+        assertThat(quotaSurvey.atSoftLevel())
+                .extracting(use -> use.quota().name())
+                .containsExactly("campus");
+    }
+
+    @Test
+    void aFailedGrantGivesTheLogItsCause() {
+        call("PUT buckets/lab-data/quota {'bytes':1000}");
+        AccountId lab = idOf("lab");
+        group.intercept(Interceptor.unavailable().when(call -> call.message() instanceof QuotaCommand.RequestGrant));
+
+        assertThatThrownBy(() -> metadata.submit(
+                        group.bucket("lab-data"),
+                        "k",
+                        partition -> new UploadCommand.CreateUpload(
+                                partition,
+                                "k",
+                                UploadId.create(now, random),
+                                lab,
+                                lab,
+                                ObjectAttributes.EMPTY,
+                                null,
+                                null)))
+                .isInstanceOfSatisfying(
+                        RefusedException.class,
+                        refused -> assertThat(Refusals.toS3(refused).why())
+                                .contains("a quota could not grant room", "ServiceUnavailable"));
+    }
+
+    @Test
+    void theEarlyCheckOfAWriteFarBelowTheLimitAsksNobodyEvenWithoutAGrant() throws Exception {
+        call("PUT buckets/lab-data/quota {'bytes':1000}");
+        Quantity small = new Quantity(90, 1);
+        metadata.allowances().checkEarly(group.bucket("lab-data"), "k", small, () -> small);
+        group.forgetCalls();
+
+        metadata.allowances().checkEarly(group.bucket("lab-data"), "k", small, () -> small);
+
+        assertThat(group.calls()).isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -108,10 +216,14 @@ final class QuotaRoutesTest extends TenantsFixture {
                 "{'bytes':'1GiB'}",
                 "{'bytes':99999999999999999999}",
                 "{'bytes':1,'softPercent':101}",
-                "{'buckets':1}"
+                "{'buckets':1}",
+                "{'unset':'size'}",
+                "{'bytes':1,'unset':'bytes'}",
+                "{'bytes':1,'softPercent':4294967297}"
             })
     void invalidLimitsChangeNothing(String body) {
         assertThat(send("PUT buckets/lab-data/quota " + body).status()).isEqualTo(400);
+        assertThat(send("PATCH buckets/lab-data/quota " + body).status()).isEqualTo(400);
         assertThat(send("GET buckets/lab-data/quota").status()).isEqualTo(204);
     }
 }

@@ -14,6 +14,7 @@ import io.coffer.common.metadata.identity.User;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.auth.AuthSettings;
 import io.coffer.gateway.access.auth.ClusterCredentials;
+import io.coffer.gateway.access.auth.FakeResources;
 import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.auth.SecretSealer;
@@ -66,7 +67,8 @@ final class MinioFixture implements AutoCloseable {
     final Identities identities;
     final ServerInfo info;
     final Quotas quotas;
-    final QuotaCalls quotaCalls;
+    final FakeResources resources = new FakeResources();
+    final MinioAdmin.Parts parts;
     final MinioAdmin admin;
     final Client root = client("ROOT");
     final Client other = client("OTHER");
@@ -93,17 +95,18 @@ final class MinioFixture implements AutoCloseable {
         BucketService buckets = new BucketService(service, new BucketCache(service, clock));
         this.info = new ServerInfo(service, buckets, protections, "1.2.3", clock);
         this.quotas = new Quotas(service, buckets);
-        this.quotaCalls = new QuotaCalls(service, quotas);
-        this.admin = new MinioAdmin(new MinioAdmin.Parts(
+        this.parts = new MinioAdmin.Parts(
                 new RequestIds(clock, ThreadLocalRandom::current),
                 AuthSettings.DEFAULT.withRegions(List.of("eu-central-1")),
                 identities,
                 service,
                 info,
                 quotas,
+                resources,
                 events::add,
                 clock,
-                RANDOM));
+                RANDOM);
+        this.admin = new MinioAdmin(parts);
         for (int version = 2; version <= clusterVersion; version++) {
             metadata.tell(new ClusterCommand.RaiseClusterVersion(version));
             metadata.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));

@@ -10,15 +10,18 @@ import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.common.metadata.quota.QuotaCommand;
 import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.common.metadata.quota.QuotaLimits.Authority;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Entities;
 import io.coffer.gateway.api.minio.MinioFixture.Client;
+import io.coffer.metaserver.memory.Interceptor;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 final class MinioQuotaTest {
     private static final String GET = "GET get-bucket-quota?bucket=photos";
@@ -87,7 +90,7 @@ final class MinioQuotaTest {
     void aStatementThatNamesBucketsAllowsOnlyThose() {
         photos(OTHER);
         store.metadata.given().bucket("videos", OTHER.id());
-        String policy = "{'Version':'2012-10-17','Statement':[{'Effect':'Allow','Action':'admin:SetBucketQuota'%s}]}";
+        String policy = "{'Version':'2012-10-17','Statement':[{'Effect':'Allow','Action':'admin:*BucketQuota'%s}]}";
         store.other
                 .call("PUT add-canned-policy?name=one", policy.formatted(",'Resource':'arn:aws:s3:::videos'"))
                 .ok();
@@ -96,6 +99,8 @@ final class MinioQuotaTest {
 
         ann.call("PUT set-bucket-quota?bucket=videos", "{'size':7}").ok();
         ann.call(SET, "{'size':7}").denied();
+        ann.call("GET get-bucket-quota?bucket=videos").ok();
+        ann.call(GET).denied();
         store.other.addUser("bob", "all").call(SET, "{'size':7}").ok();
         store.other.addUser("eve", "consoleAdmin").call(SET, "{'size':8}").ok();
     }
@@ -120,6 +125,67 @@ final class MinioQuotaTest {
         store.root.call(SET, "{'quota':1,'quotatype':'fifo'}").refused(400, "XMinioAdminInvalidArgument");
         store.root.call(SET, "{'rate':1}").refused(501, "NotImplemented");
         assertThat(limits(bucket).stored().bytes()).isEqualTo(7);
+    }
+
+    @Test
+    void aConcurrentChangeOfAnotherLimitStays() throws Exception {
+        QuotaHolder bucket = photos(OTHER);
+        store.other.call(SET, "{'size':1}").ok();
+        QuotaLimits other = new QuotaLimits(new Quantity(1, 20), NONE, 0, Authority.ACCOUNT);
+        store.metadata.intercept(Interceptor.before(_ -> store.metadata.tell(new QuotaCommand.SetQuota(bucket, other)))
+                .times(1)
+                .when(call -> call.message() instanceof QuotaCommand.SetQuota));
+
+        store.other.call(SET, "{'size':7}").ok();
+
+        assertThat(limits(bucket).stored()).isEqualTo(new Quantity(7, 20));
+    }
+
+    @Test
+    void dataUsageCountsTheBucketsOfTheAccount() {
+        fillBuckets();
+
+        JsonNode usage = store.other.call("GET datausageinfo").json();
+
+        assertThat(usage.get("bucketsUsageInfo"))
+                .isEqualTo(json("{'photos':{'size':90,'objectsCount':1,'versionsCount':1,'deleteMarkersCount':0}}"));
+        assertThat(usage.toString()).contains("\"bucketsCount\":1", "\"objectsTotalSize\":90");
+    }
+
+    @Test
+    void accountInfoShowsBucketsSizesAndQuotasAsFarAsPoliciesAllow() throws Exception {
+        fillBuckets();
+        store.other.call(SET, "{'size':700}").ok();
+        Client ann = store.other.addUser("ann", "readwrite");
+
+        assertThat(bucketsOf(store.other))
+                .contains("'size':90,'objects':1", "'quota':{'quota':700,'size':700,'quotatype':'hard'}")
+                .doesNotContain("foreign");
+        assertThat(ann.call("GET accountinfo").json().get("AccountName").asString())
+                .isEqualTo("ann");
+        assertThat(bucketsOf(ann))
+                .contains("'read':true,'write':true", "'size':90")
+                .doesNotContain("quota");
+        assertThat(bucketsOf(store.other.addUser("bob", "writeonly")))
+                .contains("photos", "'read':false,'write':true")
+                .doesNotContain("size");
+        assertThat(bucketsOf(store.other.addUser("eve"))).isEqualTo("[]");
+        store.client("").call("GET accountinfo").denied();
+
+        store.resources.policyOf(
+                "photos",
+                json("{'Statement':[{'Effect':'Deny','Principal':'*','Action':'s3:ListBucket','Resource':'arn:aws:s3:::photos'}]}")
+                        .toString());
+        assertThat(bucketsOf(ann)).doesNotContain("size");
+    }
+
+    private static String bucketsOf(Client client) {
+        return client.call("GET accountinfo").json().get("Buckets").toString().replace('"', '\'');
+    }
+
+    private void fillBuckets() {
+        store.metadata.given().object(store.metadata.given().bucket("photos", OTHER.id()), "k", 90);
+        store.metadata.given().object(store.metadata.given().bucket("foreign", ROOT.id()), "k", 5);
     }
 
     private QuotaHolder photos(Account owner) {

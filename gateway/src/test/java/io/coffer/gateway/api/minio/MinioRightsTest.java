@@ -108,7 +108,9 @@ final class MinioRightsTest {
     @Test
     void everyRouteHasACase() {
         assertThat(cases().stream().map(one -> one.call.replaceAll("\\?.*", "")))
-                .containsAll(Routes.all(store.info, store.quotaCalls).stream()
+                .containsAll(Routes.all(store.parts).stream()
+                        // This call needs no action, and MinioQuotaTest checks its answers to limited callers.
+                        .filter(route -> !route.path().equals("accountinfo"))
                         .map(route -> route.method() + " " + route.path())
                         .toList());
     }
@@ -208,7 +210,7 @@ final class MinioRightsTest {
     private List<Object> state() throws RefusedException, RequestException {
         Entities entities = store.identities.entities();
         return List.of(
-                store.quotas.list(0, 100),
+                store.quotas.list("", 0, 100),
                 entities.list(User.class, MinioFixture.ROOT.id(), "", 100),
                 entities.list(Group.class, MinioFixture.ROOT.id(), "", 100),
                 entities.list(ManagedPolicy.class, MinioFixture.ROOT.id(), "", 100),

@@ -165,7 +165,7 @@ final class QuotasSim {
             }
             new QuotaSurvey(quotas).run(_ -> true);
             groups.accounts().forEach(account -> tenants.put(account.id(), account.tenant()));
-            for (QuotaUse use : quotas.list(0, Query.MAX_PAGE).quotas()) {
+            for (QuotaUse use : quotas.list("", 0, Query.MAX_PAGE).quotas()) {
                 assertThat(use.used().bytes()).isEqualTo(recount(use.quota().holder()));
             }
             for (Bucket created : buckets) {

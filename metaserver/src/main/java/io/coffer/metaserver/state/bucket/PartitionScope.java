@@ -18,13 +18,11 @@ public final class PartitionScope {
     private final Transaction tx;
     private final Stamp stamp;
     private final StoredPartition partition;
-    private final byte[] counterRow;
 
     private PartitionScope(Transaction tx, Stamp stamp, StoredPartition partition) {
         this.tx = tx;
         this.stamp = stamp;
         this.partition = partition;
-        counterRow = Keys.partition(partition.partition().id());
     }
 
     /** Refuses what the partition doesn't hold any more, or never held. */
@@ -76,14 +74,13 @@ public final class PartitionScope {
     }
 
     public Usage usage() {
-        Usage usage = tx.get(BucketRows.COUNTERS, counterRow);
-        return usage == null ? Usage.NONE : usage;
+        return Usage.of(tx, partition.partition().id());
     }
 
     public void count(UnaryOperator<Usage> change) {
         Usage before = usage();
         Usage after = change.apply(before);
-        tx.put(BucketRows.COUNTERS, counterRow, after);
+        tx.put(BucketRows.COUNTERS, Keys.partition(partition.partition().id()), after);
         List<Long> quotas = partition.settings().quotas();
         if (!quotas.isEmpty()) {
             AllowanceRules.count(tx, quotas, after.quantity().minus(before.quantity()));

@@ -70,6 +70,10 @@ public final class QuotaRules {
             String by = old.setBy() == QuotaLimits.Authority.OPERATOR ? "an operator" : "the tenant's administrator";
             throw new RefusedException(Refusal.QUOTA_PROTECTED, by + " has set this quota, and you cannot change it");
         }
+        QuotaLimits expected = c.expected();
+        if (expected != null && !(expected.isUnlimited() ? old.isUnlimited() : expected.equals(old))) {
+            throw new RefusedException(Refusal.STALE_EPOCH, "the quota was changed meanwhile");
+        }
         boolean keepsBuckets = !old.isUnlimited() && !limits.isUnlimited();
         long epoch = before.epoch() + (keepsBuckets && limits.stored().covers(old.stored()) ? 0 : 1);
         return put(
@@ -203,11 +207,37 @@ public final class QuotaRules {
                 QuotaRows.QUOTAS,
                 Keys.after(QuotaRows.quota(q.after())),
                 Keys.successor(Keys.letter(QuotaRows.LETTER)))) {
-            for (; rows.valid() && page.size() < Math.min(q.limit(), Query.MAX_PAGE); rows.next()) {
-                page.add(counted(reader, rows.value()));
+            long last = 0;
+            for (int seen = 0; rows.valid() && seen < Query.MAX_PAGE && page.size() < q.limit(); seen++) {
+                Quota quota = rows.value();
+                if (q.tenant().isEmpty() || q.tenant().equals(tenantOf(reader, quota.holder()))) {
+                    page.add(counted(reader, quota));
+                }
+                last = quota.id();
+                rows.next();
             }
+            return new QuotasReply(page, rows.valid() ? last : 0);
         }
-        return new QuotasReply(page);
+    }
+
+    /** Empty if the holder belongs to no tenant, or is gone. */
+    private static String tenantOf(Reader reader, QuotaHolder holder) {
+        try {
+            return switch (holder) {
+                case QuotaHolder.OfTenant(String tenant) -> tenant;
+                case QuotaHolder.OfAccount(AccountId account) -> {
+                    StoredAccount stored = reader.get(AccountRows.ACCOUNTS, AccountRows.account(account));
+                    yield stored == null ? "" : stored.account().tenant();
+                }
+                case QuotaHolder.OfBucket(BucketId bucket) ->
+                    tenantOf(
+                            reader,
+                            new QuotaHolder.OfAccount(
+                                    BucketRules.require(reader, bucket).bucket().owner()));
+            };
+        } catch (RefusedException _) {
+            return "";
+        }
     }
 
     /** Writers get this reply, so it does not count buckets. */

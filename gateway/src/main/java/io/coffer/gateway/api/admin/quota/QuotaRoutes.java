@@ -29,12 +29,11 @@ import java.util.stream.Stream;
 /** The routes for quotas. A tenant or an account is limited from above; only a bucket can be limited by its own account. */
 public final class QuotaRoutes {
     private static final Field BYTES =
-            Field.amount("bytes", "The limit on the bytes of all versions and uploaded parts. Default: none.");
-    private static final Field OBJECTS =
-            Field.amount("objects", "The limit on versions and uploads in progress. Default: none.");
-    private static final Field BUCKETS = Field.amount("buckets", "The limit on buckets. Default: none.");
+            Field.amount("bytes", "The limit on the bytes of all versions and uploaded parts.");
+    private static final Field OBJECTS = Field.amount("objects", "The limit on versions and uploads in progress.");
+    private static final Field BUCKETS = Field.amount("buckets", "The limit on buckets.");
     private static final Field SOFT =
-            Field.count("softPercent", "The share of any limit, 1 to 100, from which the quota warns. Default: none.");
+            Field.count("softPercent", "The share of any limit, 1 to 100, from which the quota warns.");
 
     private final Quotas quotas;
 
@@ -52,7 +51,11 @@ public final class QuotaRoutes {
         QuotaRoutes routes = new QuotaRoutes(parts.quotas());
         NamedBuckets buckets = new NamedBuckets(parts, reach);
         return Stream.of(
-                        List.of(route("ListQuotas", "GET quotas", READ_ONLY, "Lists all quotas with their use.")
+                        List.of(route(
+                                        "ListQuotas",
+                                        "GET quotas",
+                                        READ_ONLY.orTenantAdmin(),
+                                        "Lists quotas with their use. A tenant's administrator sees those within the tenant.")
                                 .paged()
                                 .lists(ListedQuota.class, routes::list)),
                         routes.level(
@@ -76,7 +79,7 @@ public final class QuotaRoutes {
                                 SOFT),
                         routes.level(
                                 "Bucket",
-                                READ_ONLY.orOwn("s3:ListBucket"),
+                                READ_ONLY.orOwn("admin:GetBucketQuota"),
                                 FULL.orOwn("admin:SetBucketQuota"),
                                 request -> new QuotaHolder.OfBucket(
                                         buckets.allowed(request).id()),
@@ -119,6 +122,14 @@ public final class QuotaRoutes {
                             return show(holder);
                         }),
                 route(
+                                "Patch" + level + "Quota",
+                                "PATCH " + path,
+                                change,
+                                "Changes some limits of one " + noun
+                                        + ", and keeps the others. Removing the last one removes the quota.")
+                        .body(LimitPatch.fields(limits))
+                        .mayAnswer(ListedQuota.class, request -> patch(holders.of(request), request)),
+                route(
                                 "Delete" + level + "Quota",
                                 "DELETE " + path,
                                 change,
@@ -128,6 +139,27 @@ public final class QuotaRoutes {
 
     private Optional<ListedQuota> show(QuotaHolder holder) throws RefusedException, RequestException {
         return quotas.find(holder).map(ListedQuota::of);
+    }
+
+    private Optional<ListedQuota> patch(QuotaHolder holder, AdminRequest request)
+            throws AdminException, RefusedException, RequestException {
+        LimitPatch patch = new LimitPatch(request);
+        boolean setsSoftLevel = request.count(SOFT.name()) > 0;
+        long none = QuotaLimits.UNLIMITED;
+        quotas.change(holder, old -> {
+            QuotaLimits limits = new QuotaLimits(
+                    new Quantity(
+                            patch.apply(BYTES, old.stored().bytes(), none),
+                            patch.apply(OBJECTS, old.stored().objects(), none)),
+                    patch.apply(BUCKETS, old.buckets(), none),
+                    (int) patch.apply(SOFT, old.softPercent(), 0),
+                    authority(request));
+            if (limits.isUnlimited() && setsSoftLevel) {
+                throw AdminException.invalid("a soft level needs at least one limit");
+            }
+            return limits;
+        });
+        return show(holder);
     }
 
     private static QuotaLimits limits(AdminRequest request) throws AdminException {
@@ -156,7 +188,10 @@ public final class QuotaRoutes {
         if (!after.matches("[0-9]{0,18}")) {
             throw AdminException.invalid("'after' must be the field next of the previous page");
         }
-        Quotas.Listed page = quotas.list(after.isEmpty() ? 0 : Long.parseLong(after), request.limit());
+        String tenant = request.scope() == Scope.CLUSTER
+                ? ""
+                : request.caller().account().tenant();
+        Quotas.Listed page = quotas.list(tenant, after.isEmpty() ? 0 : Long.parseLong(after), request.limit());
         return Page.of(
                 page.quotas().stream().map(ListedQuota::of).toList(),
                 page.next() == 0 ? "" : Long.toString(page.next()));

@@ -4,10 +4,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.policy.Evaluator;
-import io.coffer.gateway.core.policy.Resource;
 import io.coffer.gateway.core.policy.Verdict;
-import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.store.metadata.MetadataService;
 
 /** Finds the bucket that the path of a request names, for callers who may do the route's action on it. Thread-safe. */
@@ -50,7 +47,6 @@ public final class NamedBuckets {
 
     /** For a caller within the bucket's account, the bucket's policy counts as it does in S3. NoSuchBucket, AccessDenied. */
     public Bucket allowed(AdminRequest request) throws AdminException, RequestException {
-        String tenant = request.caller().account().tenant();
         Bucket bucket = visible(request);
         if (request.scope() == Scope.CLUSTER) {
             return bucket;
@@ -58,16 +54,9 @@ public final class NamedBuckets {
         if (reach.owner(request, bucket.owner()).isEmpty()) {
             throw AdminException.denied("the bucket belongs to another account");
         }
-        Identity.Signed who = request.caller().identity();
-        if (request.scope() == Scope.ACCOUNT && !who.rights().isUnlimited()) {
-            Verdict verdict = Evaluator.simulate(
-                    who.principal(),
-                    who.rights(),
-                    request.route().access().action(),
-                    Resource.InS3.of(bucket, null, tenant),
-                    request.caller().facts(),
-                    resources.policy(bucket),
-                    bucket.owner());
+        if (request.scope() == Scope.ACCOUNT) {
+            Verdict verdict = request.caller()
+                    .verdictOn(bucket, null, request.route().access().action(), resources);
             if (!verdict.isAllowed()) {
                 throw AdminException.denied(verdict.why());
             }
