@@ -241,6 +241,7 @@ final class ApiLayer {
                 features.backups,
                 features.health,
                 features.history,
+                features.usageReports,
                 features.quotas,
                 features.branding,
                 parts.readiness(),

@@ -16,6 +16,9 @@ import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.quota.QuotaSurvey;
 import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
+import io.coffer.gateway.feature.usage.StorageSampler;
+import io.coffer.gateway.feature.usage.TrafficRecorder;
+import io.coffer.gateway.feature.usage.UsageReports;
 import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.InstantSource;
@@ -32,6 +35,9 @@ final class FeatureLayer {
     final Verifier verifier;
     final BackupJobs backups;
     final History history;
+    final TrafficRecorder usage;
+    final StorageSampler storageSampler;
+    final UsageReports usageReports;
     final Quotas quotas;
     final QuotaSurvey quotaSurvey;
     final ClusterHealth health;
@@ -68,6 +74,9 @@ final class FeatureLayer {
                 metadata, store.maps, parts.stores(), Ticker.SYSTEM, parts.secrets(), Verifier.Budget.DEFAULT);
         backups = new BackupJobs(parts.metadata(), parts.sealer().sealer(), clock, parts.secrets());
         history = new History(metadata, store.maps, clock, parts.secrets());
+        usage = new TrafficRecorder(metadata, clock, parts.secrets().nextLong());
+        storageSampler = new StorageSampler(metadata, store.maps, store.protections.configured(), clock);
+        usageReports = new UsageReports(metadata, clock);
         quotas = new Quotas(metadata, store.bucketService);
         quotaSurvey = new QuotaSurvey(quotas);
         health = new ClusterHealth(new ClusterHealth.Parts(

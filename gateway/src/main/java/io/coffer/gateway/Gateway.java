@@ -36,8 +36,9 @@ import io.coffer.gateway.feature.delivery.PurgeOrders;
 import io.coffer.gateway.feature.delivery.cache.CacheSettings;
 import io.coffer.gateway.feature.domain.DomainWatch;
 import io.coffer.gateway.feature.health.CertificateInventory;
-import io.coffer.gateway.feature.history.ObjectCensus;
+import io.coffer.gateway.feature.history.Sample;
 import io.coffer.gateway.feature.inspect.Inspection;
+import io.coffer.gateway.feature.usage.UsageRetention;
 import io.coffer.gateway.store.extent.RepairRequests;
 import io.coffer.gateway.store.extent.StandInRounds;
 import io.coffer.gateway.store.kms.RootKeys;
@@ -144,6 +145,7 @@ public final class Gateway implements Measured {
                         features.accessLogs,
                         features.cache,
                         features.health,
+                        features.usage,
                         features.quotaSurvey,
                         api.s3)
                 .forEach(metrics::include);
@@ -230,9 +232,14 @@ public final class Gateway implements Measured {
         jobs.add(store.rootKeys.job());
         jobs.addAll(store.rewrites.jobs(share, packAfter));
         jobs.add(new PurgeOrders(store.metadata).job(features.cache));
-        ObjectCensus census = new ObjectCensus(store.bucketService, share);
         jobs.addAll(List.of(
-                features.health.job(), certificates().job(self), census.job(), features.history.job(census::objects)));
+                features.usage.job(),
+                features.storageSampler.job(share),
+                new UsageRetention(store.metadata, share).job()));
+        jobs.addAll(List.of(
+                features.health.job(),
+                certificates().job(self),
+                features.history.job(() -> features.storageSampler.objects().orElse(Sample.Levels.UNKNOWN))));
         jobs.add(features.quotaSurvey.job(share));
         access.federation.job(share).ifPresent(jobs::add);
         // Without a root key nothing can be unwrapped, so other gateways do the rewraps.
@@ -248,6 +255,7 @@ public final class Gateway implements Measured {
                 store.rewriting.shutdownNow();
                 others.close();
                 features.cache.close();
+                features.usage.finish();
                 features.history.finish();
             }
         };

@@ -11,6 +11,7 @@ import io.coffer.common.metadata.encryption.RenewSeals;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.upload.UploadCommand;
+import io.coffer.common.metadata.usage.UsageCommand;
 import io.coffer.common.time.Ticker;
 import java.io.IOException;
 import java.time.Duration;
@@ -162,6 +163,7 @@ final class MetadataSpace {
             case UploadCommand<?> aboutUploads -> !(aboutUploads instanceof UploadCommand.AbortUpload);
             case PartitionCommand.OpenPartition _,
                     RenewSeals _,
+                    UsageCommand.RecordTraffic _,
                     RewriteCommand.ReplaceRuns _,
                     BucketCommand.CreateBucket _ -> true;
             case BucketCommand.SetBucketDocument document -> document.content() != null;

@@ -50,7 +50,6 @@ public enum JobKind {
     METADATA_SPACE(
             Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Shrinks the metadata of a single node while a disk is full."),
     NODE_WATCH(Ownership.LEADER, Pause.REFUSED, "", "Marks nodes as up, down or lost by their heartbeats."),
-    OBJECT_COUNT(Ownership.SHARE, Pause.ALLOWED, "", "Counts the objects of all buckets for the history."),
     ORPHAN_DELETION(
             Ownership.LEADER, Pause.ALLOWED, "disks", "Deletes the orphan chunks that an operator has approved."),
     ORPHAN_SCAN(
@@ -82,6 +81,14 @@ public enum JobKind {
             "Carries out the deletions that a disk has missed while it was away."),
     REWRAP(Ownership.LEASE, Pause.ALLOWED, "rows", "Wraps data keys with the newest version of their master key."),
     ROOT_KEY_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks the root keys and renews their tokens."),
+    USAGE_EXPIRY(Ownership.SHARE, Pause.ALLOWED, "", "Deletes the usage records that are older than thirteen months."),
+    USAGE_STORAGE(
+            Ownership.SHARE,
+            Pause.REFUSED,
+            "",
+            "Records the changed sizes of buckets, and counts all objects for the history."),
+    USAGE_TRAFFIC(
+            Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the requests and bytes that a gateway has counted."),
     VOLUME_CREATION(
             Ownership.LEADER,
             Pause.REFUSED,

@@ -11,6 +11,7 @@ import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.quota.QuotaQuery;
 import io.coffer.common.metadata.rewrite.ListConversions;
+import io.coffer.common.metadata.usage.UsageQuery;
 import io.coffer.metaserver.state.account.AccountQueries;
 import io.coffer.metaserver.state.bucket.BucketQueries;
 import io.coffer.metaserver.state.bucket.ConversionRules;
@@ -18,6 +19,7 @@ import io.coffer.metaserver.state.bucket.QuotaRules;
 import io.coffer.metaserver.state.cluster.ClusterQueries;
 import io.coffer.metaserver.state.cluster.MapChanges;
 import io.coffer.metaserver.state.identity.IdentityQueries;
+import io.coffer.metaserver.state.usage.UsageQueries;
 import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.GroupStore;
 import io.coffer.metaserver.store.NotInMemoryException;
@@ -89,8 +91,8 @@ public final class SystemGroupQueries implements GroupQueries {
 
     @Override
     public Optional<Reply> answerFromMemory(GroupStore store, Query<?> query) throws RefusedException {
-        // The map of a large cluster would keep the caller busy.
-        if (query instanceof ClusterQuery.GetClusterMap) {
+        // The map or the usage of a large cluster would keep the caller busy.
+        if (query instanceof ClusterQuery.GetClusterMap || query instanceof UsageQuery) {
             return Optional.empty();
         }
         try {
@@ -125,6 +127,7 @@ public final class SystemGroupQueries implements GroupQueries {
             case BucketQuery<?> q -> BucketQueries.answer(reader, q);
             case ListConversions q -> ConversionRules.list(reader, q);
             case QuotaQuery q -> QuotaRules.answer(reader, q);
+            case UsageQuery<?> q -> UsageQueries.answer(reader, q);
             case AccountQuery<?> q -> AccountQueries.answer(reader, q);
             case IdentityQuery<?> q -> IdentityQueries.answer(reader, q);
             case ClusterQuery<?> q -> cluster.answer(reader, q);

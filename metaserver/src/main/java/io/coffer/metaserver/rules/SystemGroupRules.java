@@ -14,6 +14,7 @@ import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.quota.QuotaCommand;
 import io.coffer.common.metadata.rewrite.ConversionCommand;
+import io.coffer.common.metadata.usage.UsageCommand;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.account.AccountRules;
 import io.coffer.metaserver.state.bucket.BucketRules;
@@ -24,12 +25,14 @@ import io.coffer.metaserver.state.cluster.ClusterRules;
 import io.coffer.metaserver.state.cluster.NodeRules;
 import io.coffer.metaserver.state.cluster.VolumeRules;
 import io.coffer.metaserver.state.identity.IdentityRules;
+import io.coffer.metaserver.state.usage.UsageRules;
 import io.coffer.metaserver.store.Transaction;
 
 /** Dispatches the commands of the system group to their rules. */
 public final class SystemGroupRules implements GroupRules {
     @Override
     public Reply apply(Transaction tx, Stamp stamp, RequestId request, Command<?> command) throws RefusedException {
+        UsageRules.prepareFor(tx, stamp, command);
         return switch (command) {
             case ClusterCommand<?> c -> ClusterRules.apply(tx, stamp, c);
             case AccountCommand<?> c -> AccountRules.apply(tx, stamp, c);
@@ -38,6 +41,7 @@ public final class SystemGroupRules implements GroupRules {
             case ProtectionCommand c -> ProtectionRules.apply(tx, c);
             case ConversionCommand c -> ConversionRules.apply(tx, stamp, c);
             case QuotaCommand<?> c -> QuotaRules.apply(tx, stamp, c);
+            case UsageCommand<?> c -> UsageRules.apply(tx, stamp, c);
             case NodeCommand<?> c -> NodeRules.apply(tx, stamp, c);
             case VolumeCommand<?> c -> VolumeRules.apply(tx, stamp, c);
             default -> throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a command of the system group");

@@ -89,6 +89,12 @@ import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.common.metadata.upload.UploadReply;
 import io.coffer.common.metadata.upload.UploadsPage;
+import io.coffer.common.metadata.usage.ListPartitionSizes;
+import io.coffer.common.metadata.usage.SizesReply;
+import io.coffer.common.metadata.usage.UsageCommand;
+import io.coffer.common.metadata.usage.UsageExpiry;
+import io.coffer.common.metadata.usage.UsageQuery;
+import io.coffer.common.metadata.usage.UsageTotalsReply;
 import io.coffer.proto.metadata.CommandMessages;
 import io.coffer.proto.metadata.QueryMessages;
 import io.coffer.proto.metadata.ReplyMessages;
@@ -193,6 +199,9 @@ public final class MetadataCodec {
             case NOTE_CHARGED -> QuotaCommand.NoteCharged.fromMessage(m.getNoteCharged());
             case REQUEST_GRANT -> QuotaCommand.RequestGrant.fromMessage(m.getRequestGrant());
             case SET_ALLOWANCE -> SetAllowance.fromMessage(m.getSetAllowance());
+            case RECORD_TRAFFIC -> UsageCommand.RecordTraffic.fromMessage(m.getRecordTraffic());
+            case RECORD_SIZES -> UsageCommand.RecordSizes.fromMessage(m.getRecordSizes());
+            case EXPIRE_USAGE -> new UsageCommand.ExpireUsage();
             case COMMAND_NOT_SET -> throw new IllegalArgumentException("an unknown or empty command");
         };
     }
@@ -256,6 +265,11 @@ public final class MetadataCodec {
             case FIND_QUOTA -> QuotaQuery.FindQuota.fromMessage(m.getFindQuota());
             case LIST_QUOTAS -> QuotaQuery.ListQuotas.fromMessage(m.getListQuotas());
             case GET_ALLOWANCES -> GetAllowances.fromMessage(m.getGetAllowances());
+            case READ_USAGE -> UsageQuery.ReadUsage.fromMessage(m.getReadUsage());
+            case LIST_RECORDED_SIZES ->
+                new UsageQuery.ListRecordedSizes(m.getListRecordedSizes().getStart());
+            case LIST_PARTITION_SIZES ->
+                new ListPartitionSizes(m.getListPartitionSizes().getStart());
             case QUERY_NOT_SET -> throw new IllegalArgumentException("an unknown or empty query");
         };
     }
@@ -319,6 +333,9 @@ public final class MetadataCodec {
             case REVISITS -> RevisitsReply.fromMessage(m.getRevisits());
             case QUOTAS -> QuotasReply.fromMessage(m.getQuotas());
             case ALLOWANCES -> AllowancesReply.fromMessage(m.getAllowances());
+            case USAGE_TOTALS -> UsageTotalsReply.fromMessage(m.getUsageTotals());
+            case SIZES -> SizesReply.fromMessage(m.getSizes());
+            case USAGE_EXPIRY -> UsageExpiry.fromMessage(m.getUsageExpiry());
             case REPLY_NOT_SET -> throw new IllegalArgumentException("an unknown or empty reply");
         };
     }

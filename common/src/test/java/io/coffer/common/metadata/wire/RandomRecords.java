@@ -20,6 +20,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -101,7 +102,10 @@ public final class RandomRecords {
         if (type == long.class || type == Long.class) {
             return random.nextInt(4) == 0 ? random.nextLong(Long.MAX_VALUE) : random.nextLong(12);
         }
-        if (type == int.class) {
+        if (type == BigInteger.class) {
+            return BigInteger.valueOf(random.nextLong()).shiftLeft(random.nextInt(30));
+        }
+        if (type == int.class || type == Integer.class) {
             return random.nextInt(4) == 0 ? random.nextInt(Integer.MAX_VALUE) : random.nextInt(8);
         }
         if (type == boolean.class) {

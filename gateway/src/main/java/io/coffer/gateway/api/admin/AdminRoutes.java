@@ -16,6 +16,7 @@ import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.RouteTable;
 import io.coffer.gateway.api.admin.session.SessionRoutes;
 import io.coffer.gateway.api.admin.storage.StorageRoutes;
+import io.coffer.gateway.api.admin.usage.UsageRoutes;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -32,6 +33,7 @@ final class AdminRoutes {
         routes.addAll(StorageRoutes.of(parts, reach));
         routes.addAll(ProfileRoutes.of(parts, reach));
         routes.addAll(QuotaRoutes.of(parts, reach));
+        routes.addAll(UsageRoutes.of(parts, reach));
         routes.addAll(HostRoutes.of(parts));
         routes.addAll(InspectionRoutes.of(parts, reach));
         routes.addAll(ClusterRoutes.of(parts));

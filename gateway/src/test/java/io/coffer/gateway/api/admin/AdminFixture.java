@@ -56,6 +56,7 @@ import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.quota.QuotaSurvey;
 import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
+import io.coffer.gateway.feature.usage.UsageReports;
 import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.extent.ChunkPlaces;
 import io.coffer.gateway.store.kms.KeyStore;
@@ -207,6 +208,7 @@ abstract class AdminFixture {
             backups,
             health,
             history,
+            new UsageReports(metadata, clock),
             quotas,
             new StoredBranding(metadata, clock),
             () -> notReady,

@@ -140,6 +140,8 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             *         GET own-buckets?usage=true
             *         GET bucket-options
             FORT      GET usage?tenant=campus
+            FORTALP   GET usage/report?tenant=campus&account=lab
+            FORTALP   GET usage/series?tenant=campus&account=lab
             FT        DELETE buckets/lab-data?force=true
             FORTt     GET purges
             FORTAL    GET buckets/lab-data/delivery

@@ -9,18 +9,14 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.job.Step;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.feature.history.History;
-import io.coffer.gateway.feature.history.ObjectCensus;
 import io.coffer.gateway.feature.history.Sample;
-import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
-import io.coffer.gateway.store.object.BucketService;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MetadataCall;
 import java.net.InetSocketAddress;
@@ -28,7 +24,6 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -214,24 +209,6 @@ final class HistoryTest extends AdminFixture {
         assertThat(Instant.parse(health.at("/capacity/expectedFull").asString()))
                 .isEqualTo(Instant.ofEpochMilli(now + 20 * DAY));
         assertThat(health.get("alarms").findValuesAsString("kind")).contains("STORE_FULL_SOON");
-    }
-
-    @Test
-    void theCensusCoversEveryPageOfBucketsOnOneGateway() throws Exception {
-        for (int i = 0; i < 101; i++) {
-            group.given().bucket("bucket-" + (100 + i), ROOT);
-        }
-        Stream.of("bucket-100", "bucket-200").forEach(name -> group.given().object(group.bucket(name), "key", 1));
-        AtomicBoolean owner = new AtomicBoolean(true);
-        ObjectCensus census =
-                new ObjectCensus(new BucketService(metadata, new BucketCache(metadata, clock)), () -> _ -> owner.get());
-        for (int pass = 0; pass < 2; pass++) {
-            assertThat(List.of(census.run(), census.run())).containsExactly(Step.Progress.MORE, Step.Progress.DONE);
-            assertThat(census.objects()).isEqualTo(2);
-        }
-        owner.set(false);
-        census.run();
-        assertThat(census.objects()).isEqualTo(Sample.Levels.UNKNOWN);
     }
 
     @Test

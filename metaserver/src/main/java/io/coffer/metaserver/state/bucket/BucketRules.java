@@ -229,7 +229,7 @@ public final class BucketRules {
         return stored;
     }
 
-    private static @Nullable StoredBucket find(Reader tx, BucketId id) {
+    public static @Nullable StoredBucket find(Reader tx, BucketId id) {
         String foldedName = tx.get(BucketRows.BUCKET_INDEX, BucketRows.bucketById(id));
         return foldedName == null ? null : tx.get(BucketRows.BUCKETS, BucketRows.bucketByName(foldedName));
     }

@@ -23,6 +23,7 @@ import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
+import io.coffer.gateway.feature.usage.UsageReports;
 import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -75,6 +76,7 @@ public record AdminParts(
         BackupJobs backups,
         ClusterHealth health,
         History history,
+        UsageReports usage,
         Quotas quotas,
         StoredBranding branding,
         Supplier<Optional<String>> readiness,

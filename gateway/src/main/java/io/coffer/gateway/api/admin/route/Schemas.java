@@ -53,6 +53,7 @@ final class Schemas {
             case "boolean", "Boolean" -> typed("boolean");
             case "int", "Integer" -> typed("integer").put("format", "int32");
             case "long", "Long" -> typed("integer").put("format", "int64");
+            case "BigInteger" -> typed("integer");
             case "double", "Double" -> typed("number");
             default -> throw new IllegalArgumentException("there is no schema for " + type);
         };

@@ -1,0 +1,89 @@
+package io.coffer.gateway.api.admin.usage;
+
+import static io.coffer.gateway.api.admin.usage.UsageRequests.ACCOUNT;
+import static io.coffer.gateway.api.admin.usage.UsageRequests.BUCKET;
+import static io.coffer.gateway.api.admin.usage.UsageRequests.CALLERS;
+import static io.coffer.gateway.api.admin.usage.UsageRequests.FROM;
+import static io.coffer.gateway.api.admin.usage.UsageRequests.TENANT;
+import static io.coffer.gateway.api.admin.usage.UsageRequests.TO;
+import static io.coffer.gateway.api.admin.usage.UsageRequests.choice;
+
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.usage.UsageFilter;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.usage.UsagePeriod;
+import io.coffer.gateway.feature.usage.UsageReports;
+import io.coffer.gateway.feature.usage.UsageRow;
+import java.util.List;
+
+/** The routes that read recorded usage. */
+public final class UsageRoutes {
+    private final UsageReports reports;
+    private final UsageRequests requests;
+
+    private UsageRoutes(UsageReports reports, UsageRequests requests) {
+        this.reports = reports;
+        this.requests = requests;
+    }
+
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
+        UsageRoutes routes = new UsageRoutes(parts.usage(), new UsageRequests(reach, parts.clock()));
+        return List.of(
+                Route.route(
+                                "GetUsageReport",
+                                "GET usage/report",
+                                CALLERS,
+                                "Lists the usage of each tenant, account or bucket in a period.")
+                        .query(
+                                FROM,
+                                TO,
+                                Field.text("by", "tenant, account or bucket. Default: bucket."),
+                                TENANT,
+                                ACCOUNT,
+                                BUCKET,
+                                Field.count(
+                                        "top", "Returns only this many of the highest rows, 1 to 1000, in one page."),
+                                Field.text(
+                                        "order", "The figure for top: stored, requests or traffic. Default: stored."))
+                        .paged()
+                        .lists(UsageRow.class, routes::report),
+                Route.route(
+                                "GetUsageSeries",
+                                "GET usage/series",
+                                CALLERS,
+                                "Lists the usage in each hour or day of a period.")
+                        .query(FROM, TO, Field.text("step", "hour or day. Default: day."), TENANT, ACCOUNT, BUCKET)
+                        .lists(UsageRow.class, routes::series));
+    }
+
+    private Page<UsageRow> report(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        UsageFilter filter = requests.filter(request);
+        UsagePeriod period = requests.period(request);
+        UsageReports.By by = choice(request, "by", UsageReports.By.BUCKET);
+        String top = request.parameter("top");
+        if (top.isEmpty()) {
+            if (!request.parameter("order").isEmpty()) {
+                throw AdminException.invalid("'order' needs 'top'");
+            }
+            return Page.of(reports.report(period, filter, by, request.parameter("after"), request.limit()), row -> row);
+        }
+        if (!top.matches("[1-9][0-9]{0,2}|1000")) {
+            throw AdminException.invalid("'top' must be 1 to 1000");
+        }
+        return Page.all(reports.top(
+                period, filter, by, choice(request, "order", UsageReports.Order.STORED), Integer.parseInt(top)));
+    }
+
+    private Page<UsageRow> series(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        UsageFilter filter = requests.filter(request);
+        return Page.all(
+                reports.series(requests.period(request), filter, choice(request, "step", UsageReports.Interval.DAY)));
+    }
+}

@@ -1,0 +1,104 @@
+package io.coffer.gateway.feature.usage;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.common.metadata.usage.BucketSize;
+import io.coffer.common.metadata.usage.ListPartitionSizes;
+import io.coffer.common.metadata.usage.SizesReply;
+import io.coffer.common.metadata.usage.UsageCommand;
+import io.coffer.common.metadata.usage.UsageQuery;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.ClusterMapCache;
+import io.coffer.gateway.store.metadata.GatewayShare;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.LongFunction;
+
+/**
+ * Compares the counters of all buckets with their recorded sizes, and records the differences. One gateway does it. A pass depends on no
+ * earlier one, so it also corrects the records after an upgrade, a restore or a race with another gateway.
+ */
+public final class StorageSampler {
+    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(10);
+    private static final Duration PAUSE_PER_BUCKET = Duration.ofMillis(3);
+
+    private final MetadataService metadata;
+    private final ClusterMapCache maps;
+    private final String defaultPolicy;
+    private final InstantSource clock;
+
+    private volatile int buckets;
+    private volatile OptionalLong objects = OptionalLong.empty();
+
+    public StorageSampler(MetadataService metadata, ClusterMapCache maps, String defaultPolicy, InstantSource clock) {
+        this.metadata = metadata;
+        this.maps = maps;
+        this.defaultPolicy = defaultPolicy;
+        this.clock = clock;
+    }
+
+    public Job job(GatewayShare.Source share) {
+        return Job.every(
+                        JobKind.USAGE_STORAGE,
+                        () -> SHORTEST_PAUSE.plus(PAUSE_PER_BUCKET.multipliedBy(buckets)),
+                        () -> sample(share))
+                .firstAfter(Duration.ofSeconds(1));
+    }
+
+    /** The current objects of all buckets at the last pass; empty if another gateway samples. */
+    public OptionalLong objects() {
+        return objects;
+    }
+
+    public void sample(GatewayShare.Source share) throws RefusedException, RequestException {
+        if (!share.get().test(0) || !metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+            objects = OptionalLong.empty();
+            return;
+        }
+        Map<BucketId, Quantity> recorded = new HashMap<>();
+        read(GroupId.SYSTEM, UsageQuery.ListRecordedSizes::new, recorded);
+        Map<BucketId, Quantity> actual = new HashMap<>();
+        long sum = 0;
+        for (GroupId group : maps.get().bucketGroups()) {
+            sum += read(group, ListPartitionSizes::new, actual);
+        }
+        objects = OptionalLong.of(sum);
+        buckets = actual.size();
+        recorded.keySet().forEach(bucket -> actual.putIfAbsent(bucket, Quantity.ZERO));
+        List<BucketSize> changed = actual.entrySet().stream()
+                .filter(size -> !size.getValue().equals(recorded.get(size.getKey())))
+                .map(size -> new BucketSize(size.getKey(), size.getValue()))
+                .toList();
+        for (int i = 0; i < changed.size(); i += UsageCommand.BATCH) {
+            metadata.submit(new UsageCommand.RecordSizes(
+                    clock.millis(),
+                    defaultPolicy,
+                    changed.subList(i, Math.min(changed.size(), i + UsageCommand.BATCH))));
+        }
+    }
+
+    /** Adds all pages to the sizes, and returns the sum of their current objects. */
+    private long read(GroupId group, LongFunction<Query<SizesReply>> pageAt, Map<BucketId, Quantity> sizes)
+            throws RefusedException, RequestException {
+        long sum = 0;
+        long start = 0;
+        do {
+            SizesReply page = metadata.query(group, pageAt.apply(start));
+            page.sizes().forEach(size -> sizes.merge(size.bucket(), size.size(), Quantity::plus));
+            sum += page.currentObjects();
+            start = page.next();
+        } while (start != 0);
+        return sum;
+    }
+}
