@@ -11,9 +11,10 @@ import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Table;
 import io.coffer.proto.metadata.UsageMessages;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /** The tables and row keys of usage records, in the system group. See {@code docs/internals/formats/usage.md}. */
 final class UsageRows {
@@ -103,17 +104,19 @@ final class UsageRows {
      * @param child narrows it to the subject's children of this name, unless it is empty
      */
     static byte[] seriesWithin(UsageSubject subject, int depth, String child) {
-        ByteArrayOutputStream key = new ByteArrayOutputStream();
-        key.write(SERIES_LETTER);
-        key.write(depth);
+        List<byte[]> parts = new ArrayList<>();
+        parts.add(new byte[] {SERIES_LETTER, (byte) depth});
         for (UsageName name : subject.path()) {
-            key.writeBytes(Keys.utf8(name.name() + '\0'));
-            key.writeBytes(Keys.number(name.id()));
+            parts.add(Keys.utf8(name.name() + '\0'));
+            parts.add(Keys.number(name.id()));
         }
         if (!child.isEmpty()) {
-            key.writeBytes(Keys.utf8(child + '\0'));
+            parts.add(Keys.utf8(child + '\0'));
         }
-        return key.toByteArray();
+        ByteBuffer key =
+                ByteBuffer.allocate(parts.stream().mapToInt(part -> part.length).sum());
+        parts.forEach(key::put);
+        return key.array();
     }
 
     /** The prefix of all totals of a series. */
