@@ -19,6 +19,7 @@ import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.settings.NewBuckets;
 import io.coffer.gateway.access.settings.ProfileChanges;
 import io.coffer.gateway.access.settings.Profiles;
+import io.coffer.gateway.access.share.Overload;
 import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.audit.RefusalLog;
@@ -36,6 +37,7 @@ final class AccessLayer {
     final AccountBlocks blocks;
     final ResourceFacts facts;
     final Shares shares;
+    final Overload overload = Overload.ofHost();
     final Authorizer authorizer;
     final AccessLists acls;
     final ObjectEncryption encryption;

@@ -6,6 +6,8 @@ import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.access.auth.Authorizer;
 import io.coffer.gateway.access.auth.PublicAccess;
 import io.coffer.gateway.access.identity.KeyUses;
+import io.coffer.gateway.access.meter.Meter;
+import io.coffer.gateway.access.meter.Metering;
 import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.api.admin.AdminService;
@@ -53,6 +55,7 @@ final class ApiLayer {
     private final AccessLayer access;
     private final FeatureLayer features;
     private final RequestObserver observers;
+    private final Metering metering;
 
     final RequestIds ids;
     final S3Service s3;
@@ -78,6 +81,8 @@ final class ApiLayer {
             traffic.answered(request);
         };
         ids = new RequestIds(parts.clock(), parts.random());
+        metering = new Metering(
+                (_, _) -> Meter.NONE, features.rateShares, access.overload, store.buckets::tenantOf, Metering.PATIENCE);
         s3 = s3();
         serving = serving();
         DeliveryHost delivery = delivery();
@@ -120,7 +125,8 @@ final class ApiLayer {
                         observer,
                         access.audit,
                         features.accessLogs,
-                        access.shares),
+                        access.shares,
+                        metering),
                 operations());
     }
 
@@ -149,7 +155,7 @@ final class ApiLayer {
     private Serving serving() {
         return new Serving(
                 new Visits(
-                        new Visits.Parts(ids, observers, features.accessLogs, access.audit, parts.clock()),
+                        new Visits.Parts(ids, observers, features.accessLogs, access.audit, metering, parts.clock()),
                         settings.s3().maxInFlight(),
                         access.shares,
                         store.buckets::tenantOf),
@@ -237,6 +243,9 @@ final class ApiLayer {
                         access.authorizer,
                         parts.outbound(),
                         parts.sealer().sealer()),
+                metering,
+                features.rateLimits,
+                features.rateShares,
                 features.verifier,
                 features.backups,
                 features.health,

@@ -15,6 +15,8 @@ import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.quota.QuotaSurvey;
 import io.coffer.gateway.feature.quota.Quotas;
+import io.coffer.gateway.feature.rate.RateLimits;
+import io.coffer.gateway.feature.rate.RateShares;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.usage.StorageSampler;
 import io.coffer.gateway.feature.usage.TrafficRecorder;
@@ -29,6 +31,8 @@ final class FeatureLayer {
     final AccessLogs accessLogs;
     final Domains domains;
     final Inspection inspection;
+    final RateLimits rateLimits;
+    final RateShares rateShares;
     final StoredObjects stored;
     final ObjectCache cache;
     final DeliveryAccess deliveryAccess;
@@ -67,6 +71,8 @@ final class FeatureLayer {
                 parts.random()));
         domains = new Domains(metadata, parts.sealer().sealer(), access.hosts, clock);
         inspection = Inspection.of(parts.local(), parts.sealer().sealer());
+        rateLimits = new RateLimits(metadata);
+        rateShares = new RateShares(rateLimits, inspection.peers(), Ticker.SYSTEM);
         stored = new StoredObjects(store.objects, store.keys);
         cache = new ObjectCache(stored, settings.cache(), clock, Ticker.SYSTEM);
         deliveryAccess = new DeliveryAccess(new StoredOwners(access.blocks), store.keys, clock);

@@ -143,12 +143,14 @@ public final class Gateway implements Measured {
                         store.rootKeys,
                         access.shares,
                         features.accessLogs,
+                        features.rateShares,
                         features.cache,
                         features.health,
                         features.usage,
                         features.quotaSurvey,
                         api.s3)
                 .forEach(metrics::include);
+        metrics.include(access.overload, "queue", "overload");
     }
 
     /** Returns the handler of the S3 address. */
@@ -229,6 +231,8 @@ public final class Gateway implements Measured {
         GatewayShare.Source share = () -> GatewayShare.of(store.maps.get(), self);
         List<Job> jobs = new ArrayList<>(access.identities.jobs());
         jobs.add(features.domains.watch().loadAndFollow());
+        jobs.add(features.rateLimits.loadAndFollow());
+        jobs.add(features.rateShares.job());
         jobs.add(store.rootKeys.job());
         jobs.addAll(store.rewrites.jobs(share, packAfter));
         jobs.add(new PurgeOrders(store.metadata).job(features.cache));
@@ -261,9 +265,9 @@ public final class Gateway implements Measured {
         };
     }
 
-    /** Answers the questions of other nodes about this one's audit log and requests. */
+    /** Answers the questions of other nodes about this one's audit log, requests and rate limits. */
     public Relay.Responder responder() {
-        return features.inspection.responder();
+        return features.inspection.peers();
     }
 
     public AccessLogs accessLogs() {

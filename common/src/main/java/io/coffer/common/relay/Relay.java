@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Carries questions between the gateways and metaservers of a cluster. A question may arrive twice, so it must change nothing. Thread-safe. */
+/** Carries questions between the gateways and metaservers of a cluster. A question may arrive twice, so a repetition must change nothing. Thread-safe. */
 public interface Relay {
     /** The time after which a question fails. */
     Duration DEADLINE = Duration.ofSeconds(5);

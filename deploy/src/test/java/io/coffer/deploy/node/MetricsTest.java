@@ -62,10 +62,13 @@ class MetricsTest {
                     .isEqualTo(404);
 
             try (AdminClient client = cluster.admin()) {
+                client.send("PUT", Map.of("lists", 1000), "buckets", "bucket", "rate-limit");
                 client.send("PUT", Map.of("bytes", 1_000_000), "buckets", "bucket", "quota");
             }
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> cluster.metrics("gateway").contains("coffer_quota_used"));
+            await().until(() -> cluster.metrics("gateway")
+                    .contains("coffer_rate_limit{kind=\"bucket\",name=\"bucket\",resource=\"lists\"} 1000"));
 
             String metaserver = cluster.metrics("metaserver");
             assertThat(value(metaserver, "coffer_metadata_leads{group=\"0\"}")).isEqualTo(1);

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.quota.QuotaQuery;
+import io.coffer.common.metadata.rate.RateQuery;
 import io.coffer.common.metadata.rewrite.ListConversions;
 import io.coffer.common.metadata.usage.UsageQuery;
 import io.coffer.metaserver.state.account.AccountQueries;
@@ -19,6 +20,7 @@ import io.coffer.metaserver.state.bucket.QuotaRules;
 import io.coffer.metaserver.state.cluster.ClusterQueries;
 import io.coffer.metaserver.state.cluster.MapChanges;
 import io.coffer.metaserver.state.identity.IdentityQueries;
+import io.coffer.metaserver.state.rate.RateRules;
 import io.coffer.metaserver.state.usage.UsageQueries;
 import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.GroupStore;
@@ -126,6 +128,7 @@ public final class SystemGroupQueries implements GroupQueries {
         return switch (query) {
             case BucketQuery<?> q -> BucketQueries.answer(reader, q);
             case ListConversions q -> ConversionRules.list(reader, q);
+            case RateQuery q -> RateRules.answer(reader, q);
             case QuotaQuery q -> QuotaRules.answer(reader, q);
             case UsageQuery<?> q -> UsageQueries.answer(reader, q);
             case AccountQuery<?> q -> AccountQueries.answer(reader, q);

@@ -13,6 +13,7 @@ import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.quota.QuotaCommand;
+import io.coffer.common.metadata.rate.SetRates;
 import io.coffer.common.metadata.rewrite.ConversionCommand;
 import io.coffer.common.metadata.usage.UsageCommand;
 import io.coffer.metaserver.state.Stamp;
@@ -25,6 +26,7 @@ import io.coffer.metaserver.state.cluster.ClusterRules;
 import io.coffer.metaserver.state.cluster.NodeRules;
 import io.coffer.metaserver.state.cluster.VolumeRules;
 import io.coffer.metaserver.state.identity.IdentityRules;
+import io.coffer.metaserver.state.rate.RateRules;
 import io.coffer.metaserver.state.usage.UsageRules;
 import io.coffer.metaserver.store.Transaction;
 
@@ -40,6 +42,7 @@ public final class SystemGroupRules implements GroupRules {
             case BucketCommand<?> c -> BucketRules.apply(tx, stamp, c);
             case ProtectionCommand c -> ProtectionRules.apply(tx, c);
             case ConversionCommand c -> ConversionRules.apply(tx, stamp, c);
+            case SetRates c -> RateRules.apply(tx, c);
             case QuotaCommand<?> c -> QuotaRules.apply(tx, stamp, c);
             case UsageCommand<?> c -> UsageRules.apply(tx, stamp, c);
             case NodeCommand<?> c -> NodeRules.apply(tx, stamp, c);

@@ -1,5 +1,7 @@
 package io.coffer.common.metadata.quota;
 
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.proto.metadata.QuotaMessages;
 
 /**
@@ -13,11 +15,37 @@ public record QuotaLimits(Quantity stored, long buckets, int softPercent, Author
 
     private static final Quantity UNLIMITED_QUANTITY = new Quantity(UNLIMITED, UNLIMITED);
 
-    /** The parties that set quotas, from the lowest to the highest. */
+    /** The parties that set quotas and rate limits, from the lowest to the highest. */
     public enum Authority {
         ACCOUNT,
         TENANT,
-        OPERATOR
+        OPERATOR;
+
+        /** QUOTA_PROTECTED unless the changer may change a limit that this authority has set. */
+        public void requireChangeableBy(Authority changer, String limit) throws RefusedException {
+            if (compareTo(changer) > 0) {
+                String by = this == OPERATOR ? "an operator" : "the tenant's administrator";
+                throw new RefusedException(
+                        Refusal.QUOTA_PROTECTED, by + " has set this " + limit + ", and you cannot change it");
+            }
+        }
+
+        public QuotaMessages.QuotaAuthority toMessage() {
+            return switch (this) {
+                case ACCOUNT -> QuotaMessages.QuotaAuthority.BY_ACCOUNT;
+                case TENANT -> QuotaMessages.QuotaAuthority.BY_TENANT;
+                case OPERATOR -> QuotaMessages.QuotaAuthority.BY_OPERATOR;
+            };
+        }
+
+        public static Authority fromMessage(QuotaMessages.QuotaAuthority m) {
+            return switch (m) {
+                case BY_ACCOUNT -> ACCOUNT;
+                case BY_TENANT -> TENANT;
+                case BY_OPERATOR -> OPERATOR;
+                case UNRECOGNIZED -> throw new IllegalArgumentException("an unknown authority");
+            };
+        }
     }
 
     /** Setting these limits removes a quota. */
@@ -34,12 +62,7 @@ public record QuotaLimits(Quantity stored, long buckets, int softPercent, Author
                 .setStored(stored.toMessage())
                 .setBuckets(buckets)
                 .setSoftPercent(softPercent)
-                .setSetBy(
-                        switch (setBy) {
-                            case ACCOUNT -> QuotaMessages.QuotaAuthority.BY_ACCOUNT;
-                            case TENANT -> QuotaMessages.QuotaAuthority.BY_TENANT;
-                            case OPERATOR -> QuotaMessages.QuotaAuthority.BY_OPERATOR;
-                        })
+                .setSetBy(setBy.toMessage())
                 .build();
     }
 
@@ -48,11 +71,6 @@ public record QuotaLimits(Quantity stored, long buckets, int softPercent, Author
                 Quantity.fromMessage(m.getStored()),
                 m.getBuckets(),
                 m.getSoftPercent(),
-                switch (m.getSetBy()) {
-                    case BY_ACCOUNT -> Authority.ACCOUNT;
-                    case BY_TENANT -> Authority.TENANT;
-                    case BY_OPERATOR -> Authority.OPERATOR;
-                    case UNRECOGNIZED -> throw new IllegalArgumentException("an unknown authority");
-                });
+                Authority.fromMessage(m.getSetBy()));
     }
 }

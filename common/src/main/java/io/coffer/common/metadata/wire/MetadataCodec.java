@@ -64,6 +64,9 @@ import io.coffer.common.metadata.quota.QuotaCommand;
 import io.coffer.common.metadata.quota.QuotaQuery;
 import io.coffer.common.metadata.quota.QuotasReply;
 import io.coffer.common.metadata.quota.SetAllowance;
+import io.coffer.common.metadata.rate.RateLimitsReply;
+import io.coffer.common.metadata.rate.RateQuery;
+import io.coffer.common.metadata.rate.SetRates;
 import io.coffer.common.metadata.reclaim.ExtentsReply;
 import io.coffer.common.metadata.reclaim.QueueReply;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
@@ -194,6 +197,7 @@ public final class MetadataCodec {
             case REPLACE_RUNS -> RewriteCommand.ReplaceRuns.fromMessage(m.getReplaceRuns());
             case QUEUE_REVISIT -> RewriteCommand.QueueRevisit.fromMessage(m.getQueueRevisit());
             case FINISH_REVISIT -> new RewriteCommand.FinishRevisit(Revisit.fromMessage(m.getFinishRevisit()));
+            case SET_RATES -> SetRates.fromMessage(m.getSetRates());
             case SET_QUOTA -> QuotaCommand.SetQuota.fromMessage(m.getSetQuota());
             case CHARGE_BUCKET -> QuotaCommand.ChargeBucket.fromMessage(m.getChargeBucket());
             case NOTE_CHARGED -> QuotaCommand.NoteCharged.fromMessage(m.getNoteCharged());
@@ -261,6 +265,8 @@ public final class MetadataCodec {
             case GET_BUCKET_BY_ID -> BucketQuery.GetBucketById.fromMessage(m.getGetBucketById());
             case FIND_RUNS -> FindRuns.fromMessage(m.getFindRuns());
             case LIST_REVISITS -> ListRevisits.fromMessage(m.getListRevisits());
+            case FIND_RATE_LIMITS -> RateQuery.FindRateLimits.fromMessage(m.getFindRateLimits());
+            case LIST_RATE_LIMITS -> RateQuery.ListRateLimits.fromMessage(m.getListRateLimits());
             case GET_QUOTA -> QuotaQuery.GetQuota.fromMessage(m.getGetQuota());
             case FIND_QUOTA -> QuotaQuery.FindQuota.fromMessage(m.getFindQuota());
             case LIST_QUOTAS -> QuotaQuery.ListQuotas.fromMessage(m.getListQuotas());
@@ -331,6 +337,7 @@ public final class MetadataCodec {
             case CONVERSIONS -> ConversionsReply.fromMessage(m.getConversions());
             case FOUND_RUNS -> FoundRuns.fromMessage(m.getFoundRuns());
             case REVISITS -> RevisitsReply.fromMessage(m.getRevisits());
+            case RATE_LIMITS -> RateLimitsReply.fromMessage(m.getRateLimits());
             case QUOTAS -> QuotasReply.fromMessage(m.getQuotas());
             case ALLOWANCES -> AllowancesReply.fromMessage(m.getAllowances());
             case USAGE_TOTALS -> UsageTotalsReply.fromMessage(m.getUsageTotals());

@@ -1,18 +1,20 @@
 package io.coffer.gateway.access.request;
 
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.CopySource;
 import io.coffer.gateway.core.xml.DeleteResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects facts for the access log that only the operation knows. No decision depends on them. Used by the request's thread, or by
+ * Collects facts for the access log and the meter that only the operation knows. Used by the request's thread, or by
  * a thread that it waits for.
  */
 public final class RequestNotes {
     private long objectSize = -1;
     private @Nullable Source source;
+    private SourceCharge sourceCharge = _ -> {};
     private List<DeleteResult.Outcome> deletions = List.of();
 
     /**
@@ -21,6 +23,21 @@ public final class RequestNotes {
      * @param size -1 until the object is found
      */
     public record Source(Bucket bucket, CopySource name, long size) {}
+
+    /** Charges the read of a copy's source, and may wait for a rate limit. */
+    @FunctionalInterface
+    public interface SourceCharge {
+        void charge(Bucket source) throws RequestException;
+    }
+
+    public void chargesSourcesWith(SourceCharge charge) {
+        sourceCharge = charge;
+    }
+
+    /** Call it once the sender may read the source. SlowDown. */
+    public void chargeSource(Bucket bucket) throws RequestException {
+        sourceCharge.charge(bucket);
+    }
 
     /** Notes the size of the whole object, or of the part, that is read or written. */
     public void hasSize(long size) {

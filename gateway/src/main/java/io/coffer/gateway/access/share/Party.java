@@ -33,9 +33,11 @@ public record Party(String group, String member) {
     }
 
     public static Party of(Account account) {
-        return new Party(
-                group(account.id(), account.tenant()),
-                account.tenant().isEmpty() ? "" : account.id().value());
+        return of(account.id(), account.tenant());
+    }
+
+    static Party of(AccountId account, String tenant) {
+        return new Party(group(account, tenant), tenant.isEmpty() ? "" : account.value());
     }
 
     /** The visitors of all buckets of a tenant are one member of it, so they leave a part of its share to its accounts. */

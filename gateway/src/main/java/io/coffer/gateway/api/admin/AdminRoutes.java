@@ -8,6 +8,7 @@ import io.coffer.gateway.api.admin.inspect.InspectionRoutes;
 import io.coffer.gateway.api.admin.monitoring.MonitoringRoutes;
 import io.coffer.gateway.api.admin.profile.ProfileRoutes;
 import io.coffer.gateway.api.admin.quota.QuotaRoutes;
+import io.coffer.gateway.api.admin.quota.RateLimitRoutes;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
@@ -32,6 +33,7 @@ final class AdminRoutes {
         routes.addAll(SessionRoutes.of(parts, routes));
         routes.addAll(StorageRoutes.of(parts, reach));
         routes.addAll(ProfileRoutes.of(parts, reach));
+        routes.addAll(RateLimitRoutes.of(parts, reach));
         routes.addAll(QuotaRoutes.of(parts, reach));
         routes.addAll(UsageRoutes.of(parts, reach));
         routes.addAll(HostRoutes.of(parts));

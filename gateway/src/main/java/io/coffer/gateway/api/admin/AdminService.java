@@ -4,6 +4,7 @@ import io.coffer.common.backup.BackupException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.trace.Work;
 import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.meter.MeteredExchange;
 import io.coffer.gateway.access.request.Authentication;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.share.Party;
@@ -97,12 +98,13 @@ public final class AdminService implements ExchangeHandler {
     public void handle(Exchange exchange) {
         String requestId = parts.ids().nextId();
         try (Work.Scope scope = new Work(requestId).enter();
-                Ticket ticket = parts.identities().shares().ticket(exchange.transfer())) {
-            handle(exchange, requestId, ticket);
+                Ticket ticket = parts.identities().shares().ticket(exchange.transfer());
+                MeteredExchange metered = parts.metering().open(exchange)) {
+            handle(metered, requestId, ticket);
         }
     }
 
-    private void handle(Exchange exchange, String requestId, Ticket ticket) {
+    private void handle(MeteredExchange exchange, String requestId, Ticket ticket) {
         AuditNotes audit = new AuditNotes(
                 parts.audit(),
                 AuditEvent.begin(
@@ -158,7 +160,7 @@ public final class AdminService implements ExchangeHandler {
         exchange.send(new ResponseHead(answer.status(), headers.build()), answer.body());
     }
 
-    private Answer answer(Exchange exchange, String requestId, AuditNotes audit, Ticket ticket)
+    private Answer answer(MeteredExchange exchange, String requestId, AuditNotes audit, Ticket ticket)
             throws BackupException, AdminException, RefusedException, RequestException, IOException {
         RequestHead head = exchange.head();
         Request request = Request.parse(head.method(), head.target(), head.headers(), null);
@@ -204,7 +206,12 @@ public final class AdminService implements ExchangeHandler {
                 caller.identity(),
                 ticket);
         ticket.awaitTurn(caller.identity());
-        return run(new AdminRequest(route, caller, scope, segments, signed, audit.browser(), body), audit, ticket);
+        AdminRequest.Charger charger =
+                (bucket, kind) -> exchange.charge().admit(caller.identity(), bucket, kind, ticket::endTurn);
+        return run(
+                new AdminRequest(route, caller, scope, segments, signed, audit.browser(), body).chargedBy(charger),
+                audit,
+                ticket);
     }
 
     /** An unsigned route with a body is part of a sign-in, and takes its turn among those. */

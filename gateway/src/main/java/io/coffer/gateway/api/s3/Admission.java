@@ -1,6 +1,10 @@
 package io.coffer.gateway.api.s3;
 
+import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.access.meter.Charge;
+import io.coffer.gateway.access.meter.MeteredExchange;
+import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.access.share.DocumentMemory;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.PolicyMemory;
@@ -56,15 +60,18 @@ final class Admission {
     }
 
     /** For a request that has just come, and has no place yet. */
-    Place arrive(BodyTransfer body) {
-        return new Place(body);
+    Place arrive(MeteredExchange exchange) {
+        return new Place(exchange);
     }
 
     /** One request's place. Used by its thread. */
-    final class Place implements AutoCloseable {
+    final class Place implements AutoCloseable, Charge.Slot {
         private final BodyTransfer body;
+        private final Charge charge;
 
         private boolean working;
+        private boolean released;
+        private @Nullable BucketId chargedTo;
         private @Nullable UploadPlaces receivingIn;
 
         /** A place in {@link #workOfSenders} or {@link #downloads}. */
@@ -77,8 +84,9 @@ final class Admission {
         private DocumentMemory.@Nullable Share memory;
         private PolicyMemory.Lease ofSender = PolicyMemory.Lease.NONE;
 
-        private Place(BodyTransfer body) {
-            this.body = body;
+        private Place(MeteredExchange exchange) {
+            this.body = exchange.transfer();
+            this.charge = exchange.charge();
         }
 
         /** The request is worked on from now on. */
@@ -105,6 +113,34 @@ final class Admission {
             connection = shares.connections().take(sender, bucket);
             if (working) {
                 leaveShare();
+                share = workOfSenders.take(sender, bucket);
+            }
+        }
+
+        /** Charges the authorised request, which may wait for a rate limit. A second attempt at the same bucket is free. */
+        void charge(RequestClass kind) throws RequestException {
+            if (bucket == null || !bucket.id().equals(chargedTo)) {
+                charge.admit(sender, bucket, kind, this);
+                chargedTo = bucket == null ? null : bucket.id();
+            }
+        }
+
+        void chargeSource(Bucket source) throws RequestException {
+            charge.admitSource(sender, source, this);
+        }
+
+        @Override
+        public void release() {
+            released = working;
+            if (working) {
+                leave();
+            }
+        }
+
+        @Override
+        public void reclaim() throws RequestException {
+            if (released) {
+                work();
                 share = workOfSenders.take(sender, bucket);
             }
         }

@@ -8,6 +8,9 @@ import io.coffer.common.trace.TraceParent;
 import io.coffer.common.trace.Tracing;
 import io.coffer.common.trace.Work;
 import io.coffer.gateway.access.form.FormUpload;
+import io.coffer.gateway.access.meter.MeteredExchange;
+import io.coffer.gateway.access.meter.Metering;
+import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Authentication;
@@ -89,6 +92,7 @@ public final class S3Service implements ExchangeHandler, Measured {
     private final S3AccessLog accessLog;
     private final Admission admission;
     private final BodyPolicies bodies;
+    private final Metering metering;
 
     /** Decodes a request's head. */
     @FunctionalInterface
@@ -107,12 +111,14 @@ public final class S3Service implements ExchangeHandler, Measured {
             RequestObserver observer,
             AuditLog audit,
             AccessLog accessLog,
-            Shares shares) {}
+            Shares shares,
+            Metering metering) {}
 
     /** @throws IllegalArgumentException if two of the operations could answer the same request */
     public S3Service(S3Settings settings, Parts parts, List<? extends Operation> operations) {
         this.metrics = new MetricSet();
         this.ids = parts.ids();
+        this.metering = parts.metering();
         this.parser = new RequestParser(new Hosts(parts.switches(), settings.baseDomains()))::parse;
         this.senders = parts.senders();
         this.routes = new RouteTable(operations);
@@ -137,6 +143,7 @@ public final class S3Service implements ExchangeHandler, Measured {
         this.senders = senders;
         this.metrics = shared.metrics;
         this.ids = shared.ids;
+        this.metering = shared.metering;
         this.routes = shared.routes;
         this.access = shared.access;
         this.buckets = shared.buckets;
@@ -175,19 +182,20 @@ public final class S3Service implements ExchangeHandler, Measured {
                 ? Tracing.begin(
                         "S3", TraceParent.parse(exchange.head().headers().first(TraceParent.HEADER)))
                 : Span.NONE;
-        try (Work.Scope scope = new Work(outcome.ids().requestId(), span.link()).enter()) {
-            handle(exchange, outcome, start, span);
+        try (Work.Scope scope = new Work(outcome.ids().requestId(), span.link()).enter();
+                MeteredExchange metered = metering.open(exchange)) {
+            handle(metered, outcome, start, span);
         } finally {
             span.end();
         }
     }
 
-    private void handle(Exchange exchange, Outcome outcome, long start, Span span) {
+    private void handle(MeteredExchange exchange, Outcome outcome, long start, Span span) {
         CountedBody body = new CountedBody(exchange.body());
         Responder.Sent sent = new Responder.Sent(0, 0);
         boolean complete = false;
         long turnAround = -1;
-        try (Admission.Place place = admission.arrive(exchange.transfer())) {
+        try (Admission.Place place = admission.arrive(exchange)) {
             S3Response response = answer(exchange, body, place, outcome);
             turnAround = body.nanosSinceRead();
             sent = new Responder.Sent(response.status(), 0);
@@ -440,10 +448,23 @@ public final class S3Service implements ExchangeHandler, Measured {
         Permit permit = spec.decidesItself() ? access.requirePossible(question) : access.require(question);
         SwitchGate.requireOffered(spec.name(), request, bucket);
         ChecksumGate.check(request, spec);
+        place.charge(classOf(spec, request.method()));
+        request.notes().chargesSourcesWith(place::chargeSource);
         place.upload();
         Request opened =
                 request.isBodyOpen() ? request : request.withBody(bodies.open(spec.body(), body, request, place));
         return operate(operation, ChecksumGate.withoutIgnored(opened, spec).authorized(bucket, permit), question, body);
+    }
+
+    private static RequestClass classOf(OperationSpec spec, String method) {
+        if (spec.name().startsWith("List")) {
+            return RequestClass.LIST;
+        }
+        return switch (method) {
+            case "GET", "HEAD" -> RequestClass.READ;
+            case "DELETE" -> RequestClass.DELETE;
+            default -> spec.name().equals("DeleteObjects") ? RequestClass.DELETE : RequestClass.WRITE;
+        };
     }
 
     /** A decision that rests on a version is for that alone. Where another one came in between, it is taken again. */

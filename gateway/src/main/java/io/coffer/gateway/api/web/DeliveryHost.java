@@ -2,6 +2,7 @@ package io.coffer.gateway.api.web;
 
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.seal.Sealer;
+import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestError;
@@ -64,7 +65,7 @@ public final class DeliveryHost implements BucketHost {
 
     @Override
     public void handle(Exchange exchange, HostMatch host) {
-        handle(exchange, visit -> answer(visit, host));
+        handle(exchange, (visit, slot) -> answer(visit, slot, host));
     }
 
     void handle(Exchange exchange, Visits.Answerer answerer) {
@@ -72,7 +73,7 @@ public final class DeliveryHost implements BucketHost {
     }
 
     /** Answers a link that names its bucket. Without a token of that bucket, a visitor does not learn whether it exists. */
-    S3Response answer(Visit visit, HostMatch host, LinkPath.AtS3 link) throws RequestException {
+    S3Response answer(Visit visit, Visits.Slot slot, HostMatch host, LinkPath.AtS3 link) throws RequestException {
         Bucket bucket;
         try {
             bucket = parts.buckets().getPublished(link.bucket(), host.tenant());
@@ -86,19 +87,19 @@ public final class DeliveryHost implements BucketHost {
         if (!host.isOf(bucket) || !LinkCheck.isNamedIn(book(bucket), link.token())) {
             throw denied(UNKNOWN);
         }
-        return answer(visit, bucket, new LinkPath(link.key(), link.token(), true));
+        return answer(visit, slot, bucket, new LinkPath(link.key(), link.token(), true));
     }
 
-    private S3Response answer(Visit visit, HostMatch host) throws RequestException {
+    private S3Response answer(Visit visit, Visits.Slot slot, HostMatch host) throws RequestException {
         Bucket bucket = parts.buckets().getPublished(host.bucketName(), host.tenant());
         if (!host.isOf(bucket)) {
             throw new RequestException(RequestError.NO_SUCH_BUCKET);
         }
         visit.isFor(bucket);
-        return answer(visit, bucket, LinkPath.parse(visit.head().target()));
+        return answer(visit, slot, bucket, LinkPath.parse(visit.head().target()));
     }
 
-    private S3Response answer(Visit visit, Bucket bucket, LinkPath path) throws RequestException {
+    private S3Response answer(Visit visit, Visits.Slot slot, Bucket bucket, LinkPath path) throws RequestException {
         Switches switches = parts.switches().ofBucket(bucket);
         if (!visit.peer().secure() && switches.get(Switch.TRANSPORT) == Choices.Transport.HTTPS_ONLY) {
             throw denied("This request must be sent by HTTPS: " + switches.explain(Switch.TRANSPORT) + ".");
@@ -116,9 +117,12 @@ public final class DeliveryHost implements BucketHost {
         boolean free = state.policy() == Choices.DeliveryPolicy.PUBLIC && !path.inPath();
         Pass pass = free ? null : admit(visit, bucket, path, state);
         Audience audience = new Audience(bucket, switches, parts.openness(), pass, visit.nowMillis());
-        return pass != null && pass.listing() && isFolder(path.key())
-                ? list(visit, audience, pass.path(), path.key())
-                : serve(visit, audience, path.key());
+        if (pass != null && pass.listing() && isFolder(path.key())) {
+            slot.charge(bucket, RequestClass.LIST);
+            return list(visit, audience, pass.path(), path.key());
+        }
+        slot.charge(bucket, RequestClass.READ);
+        return serve(visit, audience, path.key());
     }
 
     private static boolean isFolder(String key) {

@@ -39,7 +39,8 @@ public final class LinksAtS3 implements FrontEnd {
             // At a bucket's own host name, the path is a key.
             return false;
         }
-        delivery.handle(exchange, visit -> guarded(delivery.answer(visit, host, LinkPath.AtS3.parse(target))));
+        delivery.handle(
+                exchange, (visit, slot) -> guarded(delivery.answer(visit, slot, host, LinkPath.AtS3.parse(target))));
         return true;
     }
 

@@ -2,6 +2,10 @@ package io.coffer.gateway.api.web;
 
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.trace.Work;
+import io.coffer.gateway.access.meter.Charge;
+import io.coffer.gateway.access.meter.MeteredExchange;
+import io.coffer.gateway.access.meter.Metering;
+import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.access.share.RequestPlaces;
@@ -46,13 +50,57 @@ public final class Visits {
     private final RequestPlaces connections;
 
     /** What the pipeline stands on. */
-    public record Parts(RequestIds ids, RequestObserver observer, AccessLog log, AuditLog audit, InstantSource clock) {}
+    public record Parts(
+            RequestIds ids,
+            RequestObserver observer,
+            AccessLog log,
+            AuditLog audit,
+            Metering metering,
+            InstantSource clock) {}
 
     /** What a host does with a request. */
     @FunctionalInterface
     public interface Answerer {
         /** A small body of any type is a {@link S3Response.Content.Xml} with a {@code Content-Type} among the headers. */
-        S3Response answer(Visit visit) throws RequestException;
+        S3Response answer(Visit visit, Slot slot) throws RequestException;
+    }
+
+    /** One visit's slot and connection. */
+    final class Slot implements Charge.Slot, AutoCloseable {
+        private final Charge charge;
+        private RequestPlaces.Place connection = RequestPlaces.Place.NONE;
+        private boolean working;
+
+        private Slot(Charge charge) {
+            this.charge = charge;
+        }
+
+        /** Charges a visit that the host will serve, and may wait for a rate limit. Call it once, before an object is opened. SlowDown. */
+        void charge(Bucket bucket, RequestClass kind) throws RequestException {
+            connection = connections.take(Identity.ANONYMOUS, bucket);
+            charge.admit(Identity.ANONYMOUS, bucket, kind, this);
+        }
+
+        @Override
+        public void reclaim() throws RequestException {
+            working = work.tryAcquire();
+            if (!working) {
+                throw new RequestException(RequestError.SLOW_DOWN);
+            }
+        }
+
+        @Override
+        public void release() {
+            if (working) {
+                working = false;
+                work.release();
+            }
+        }
+
+        @Override
+        public void close() {
+            connection.close();
+        }
     }
 
     /** How a host shows an error. The headers of the refusal belong into the answer. */
@@ -82,13 +130,14 @@ public final class Visits {
                 exchange.peer(),
                 parts.ids().nextId(),
                 parts.clock().millis());
-        try (Work.Scope scope = new Work(visit.id()).enter()) {
-            S3Response response = answer(visit, answerer, errors);
+        try (Work.Scope scope = new Work(visit.id()).enter();
+                MeteredExchange metered = parts.metering().open(exchange);
+                Slot slot = new Slot(metered.charge())) {
+            S3Response response = answer(visit, slot, answerer, errors);
             RequestPlaces.Place download = RequestPlaces.Place.NONE;
-            RequestPlaces.Place connection = RequestPlaces.Place.NONE;
             if (response.content() instanceof S3Response.Content.Stream(long _, S3Response.Body object)) {
                 try {
-                    connection = connections.take(Identity.ANONYMOUS, visit.bucket());
+
                     download = downloads.take(Identity.ANONYMOUS, visit.bucket());
                 } catch (RequestException e) {
                     object.close();
@@ -97,30 +146,27 @@ public final class Visits {
             }
             long sent = -1;
             try {
-                sent = send(exchange, visit, response);
+                sent = send(metered, visit, response);
             } catch (IOException e) {
                 LOG.debug("the answer to a visitor broke off", e);
             } finally {
                 download.close();
-                connection.close();
                 observe(host, visit, response.status(), sent, System.nanoTime() - start);
             }
         }
     }
 
-    private S3Response answer(Visit visit, Answerer answerer, ErrorPages errors) {
-        if (!work.tryAcquire()) {
-            return refuse(visit, errors, new RequestException(RequestError.SLOW_DOWN));
-        }
+    private S3Response answer(Visit visit, Slot slot, Answerer answerer, ErrorPages errors) {
         try {
-            return answerer.answer(visit);
+            slot.reclaim();
+            return answerer.answer(visit, slot);
         } catch (RequestException e) {
             return refuse(visit, errors, e);
         } catch (RuntimeException e) {
             LOG.error("a visitor's request failed", e);
             return refuse(visit, errors, new RequestException(RequestError.INTERNAL_ERROR));
         } finally {
-            work.release();
+            slot.release();
         }
     }
 

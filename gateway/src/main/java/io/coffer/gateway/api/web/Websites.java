@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.web;
 
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -37,10 +38,14 @@ public final class Websites implements BucketHost {
     public void handle(Exchange exchange, HostMatch host) {
         parts.serving()
                 .visits()
-                .handle(exchange, LoggedRequest.Host.WEBSITE, visit -> answer(visit, host), ErrorPage::of);
+                .handle(
+                        exchange,
+                        LoggedRequest.Host.WEBSITE,
+                        (visit, slot) -> answer(visit, slot, host),
+                        ErrorPage::of);
     }
 
-    private S3Response answer(Visit visit, HostMatch host) throws RequestException {
+    private S3Response answer(Visit visit, Visits.Slot slot, HostMatch host) throws RequestException {
         Bucket bucket = parts.buckets().getPublished(host.bucketName(), host.tenant());
         if (!host.isOf(bucket)) {
             throw new RequestException(RequestError.NO_SUCH_BUCKET).with("BucketName", host.bucketName());
@@ -57,6 +62,10 @@ public final class Websites implements BucketHost {
         if (preflight != null) {
             return preflight;
         }
+        // Whether a folder has an index document is not known yet.
+        boolean mayList =
+                switches.get(Switch.FOLDER_LISTING) && visit.head().path().endsWith("/");
+        slot.charge(bucket, mayList ? RequestClass.LIST : RequestClass.READ);
         Request request = Request.parse("GET", visit.head().target(), Headers.EMPTY, null);
         Visitor visitor = parts.rules().visitor(visit, bucket, switches);
         FolderListing listing = switches.get(Switch.FOLDER_LISTING)

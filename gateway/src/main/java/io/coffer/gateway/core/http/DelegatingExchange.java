@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** An exchange that passes every call to another one, except for the calls that it overrides. */
-interface DelegatingExchange extends Exchange {
+public interface DelegatingExchange extends Exchange {
     Exchange exchange();
 
     @Override

@@ -11,6 +11,11 @@ public interface ResponseSink extends AutoCloseable {
     /** Up to so many bytes are copied on their way to the network. */
     int COPIED_BYTES = 32 * 1024;
 
+    /** The most bytes that the next buffer should have, because the sink may have to keep a copy. At least {@link #COPIED_BYTES}. */
+    default int pieceBytes() {
+        return Integer.MAX_VALUE;
+    }
+
     /**
      * Sends the buffer's remaining bytes. Takes the buffer: it is released once sent, or when sending fails; if it has at most
      * {@link #COPIED_BYTES}, at once, however slow the client is.

@@ -10,6 +10,8 @@ import io.coffer.gateway.core.audit.AuditFiles.Scan;
 import io.coffer.gateway.core.audit.AuditFilter;
 import io.coffer.gateway.core.audit.AuditRecord;
 import io.coffer.gateway.core.audit.Series;
+import io.coffer.gateway.store.peer.Omission;
+import io.coffer.gateway.store.peer.Peers;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;

@@ -4,11 +4,12 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.relay.Relay;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.audit.AuditFiles;
+import io.coffer.gateway.store.peer.Peers;
 import java.util.Optional;
 import java.util.UUID;
 
 /** The views of all nodes, and this node's contribution to them. Thread-safe. */
-public record Inspection(AuditSearch audit, RecentRequests requests, Relay.Responder responder) {
+public record Inspection(AuditSearch audit, RecentRequests requests, Peers peers) {
     /**
      * This node.
      *

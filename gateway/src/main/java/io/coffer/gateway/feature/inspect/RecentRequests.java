@@ -7,6 +7,8 @@ import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.policy.Principal;
 import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.store.peer.Omission;
+import io.coffer.gateway.store.peer.Peers;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.Comparator;

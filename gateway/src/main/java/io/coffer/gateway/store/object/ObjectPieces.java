@@ -8,6 +8,7 @@ import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.store.extent.ExtentRange;
 import io.coffer.gateway.store.payload.DataKeys;
 import java.io.IOException;
@@ -31,6 +32,7 @@ final class ObjectPieces implements AutoCloseable {
     private int nextRun;
     private long inRun;
     private long done;
+    private int mostBytes = BufferPool.DEFAULT_DATA_BYTES;
 
     /** Asks the metadata for the runs that follow so many bytes of the read. */
     @FunctionalInterface
@@ -86,6 +88,25 @@ final class ObjectPieces implements AutoCloseable {
         return piece;
     }
 
+    /** Limits the pieces of extents from now on. They keep one of two sizes, which suit the blocks of every layout. */
+    void limitTo(int bytes) {
+        mostBytes = bytes < BufferPool.DEFAULT_DATA_BYTES ? ResponseSink.COPIED_BYTES : BufferPool.DEFAULT_DATA_BYTES;
+    }
+
+    /** Applies that limit to the latest piece, whose rest will be read again. */
+    void shorten(Piece latest) {
+        ByteBuffer bytes = latest.bytes();
+        int excess = bytes.remaining() - mostBytes;
+        if (excess > 0 && latest instanceof Piece.Pooled) {
+            bytes.limit(bytes.limit() - excess);
+            if (inRun == 0) {
+                inRun = runs.get(--nextRun).length();
+            }
+            inRun -= excess;
+            done -= excess;
+        }
+    }
+
     /** During a long download an extent may have been coded, converted or packed, and then deleted. */
     private boolean hasMoved(ExtentSlice slice) {
         try {
@@ -108,7 +129,7 @@ final class ObjectPieces implements AutoCloseable {
     }
 
     private PooledBuffer read(ExtentSlice slice) throws RequestException, IOException {
-        int most = lending == null ? BufferPool.DEFAULT_DATA_BYTES : lending.readBytes();
+        int most = lending == null ? mostBytes : Math.min(mostBytes, lending.readBytes());
         PooledBuffer buffer = slice.isCompressed()
                 ? compressed.read(slice, inRun, most, this::read)
                 : read(PieceLayout.at(slice, inRun, most, hasTags(slice)));

@@ -31,6 +31,8 @@ final class StreamedBody implements S3Response.Body {
         first = null;
         try (pieces) {
             while (piece != null) {
+                pieces.limitTo(sink.pieceBytes());
+                pieces.shorten(piece);
                 piece.send(sink);
                 if (!pieces.atEnd()) {
                     sink.awaitTaken(buffers::onTheirWay);

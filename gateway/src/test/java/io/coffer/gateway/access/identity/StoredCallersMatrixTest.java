@@ -13,6 +13,7 @@ import io.coffer.gateway.access.auth.Authorizer;
 import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.auth.StoredFacts;
+import io.coffer.gateway.access.meter.TestMetering;
 import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.RequestIds;
@@ -168,7 +169,8 @@ final class StoredCallersMatrixTest extends IdentityFixture {
                         answered -> {},
                         AuditLog.NONE,
                         AccessLog.NONE,
-                        Shares.standard()),
+                        Shares.standard(),
+                        new TestMetering().build()),
                 operations);
         assertThat(operations).hasSizeGreaterThan(50);
         for (Sender sender : senders()) {

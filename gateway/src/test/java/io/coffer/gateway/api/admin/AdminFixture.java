@@ -27,6 +27,7 @@ import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.federation.Sources;
 import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.access.meter.TestMetering;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.settings.NewBuckets;
@@ -55,6 +56,8 @@ import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.quota.QuotaSurvey;
 import io.coffer.gateway.feature.quota.Quotas;
+import io.coffer.gateway.feature.rate.RateLimits;
+import io.coffer.gateway.feature.rate.RateShares;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.usage.UsageReports;
 import io.coffer.gateway.feature.verify.Verifier;
@@ -138,6 +141,7 @@ abstract class AdminFixture {
             null, // No admin route stores bytes.
             () -> random);
 
+    final RateLimits rateLimits = new RateLimits(metadata);
     final History history = new History(metadata, new ClusterMapCache(metadata, clock), clock, new SecureRandom());
     final Quotas quotas = new Quotas(metadata, new BucketService(metadata, new BucketCache(metadata, clock)));
     final QuotaSurvey quotaSurvey = new QuotaSurvey(quotas);
@@ -198,6 +202,9 @@ abstract class AdminFixture {
                             Shares.standard()),
                     Outbound.DEFAULT,
                     sealer.sealer()),
+            new TestMetering().build(),
+            rateLimits,
+            new RateShares(rateLimits, inspection.peers(), Ticker.SYSTEM),
             new Verifier(
                     metadata,
                     new ClusterMapCache(metadata, clock),

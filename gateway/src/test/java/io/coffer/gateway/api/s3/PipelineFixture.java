@@ -14,6 +14,8 @@ import io.coffer.gateway.access.auth.Authorizer;
 import io.coffer.gateway.access.auth.FakeResources;
 import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
+import io.coffer.gateway.access.meter.Metering;
+import io.coffer.gateway.access.meter.TestMetering;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.request.RequestObserver;
@@ -56,6 +58,8 @@ final class PipelineFixture implements AutoCloseable {
     final MemoryMetadata group = new MemoryMetadata(() -> NOW);
     final List<RequestObserver.Answered> observed = Collections.synchronizedList(new ArrayList<>());
     final List<AuditEvent> audited = Collections.synchronizedList(new ArrayList<>());
+    final TestMetering metering = new TestMetering();
+    Duration patience = Metering.PATIENCE;
     long nowMillis = NOW;
     S3Settings settings = S3Settings.DEFAULT.withBaseDomains(List.of("s3.example.com"));
     Switches switches = Switches.DEFAULT;
@@ -129,7 +133,8 @@ final class PipelineFixture implements AutoCloseable {
                         observed::add,
                         audited::add,
                         AccessLog.NONE,
-                        Shares.of(settings.maxConnections(), _ -> "")),
+                        Shares.of(settings.maxConnections(), _ -> ""),
+                        metering.build(patience)),
                 operations);
     }
 

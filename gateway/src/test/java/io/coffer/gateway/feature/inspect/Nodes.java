@@ -16,10 +16,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /** Gateways whose relay is a direct call. */
-final class Nodes {
+public final class Nodes {
     private final Sealer sealer = new Sealer(new byte[32], new SecureRandom());
     private final Map<NodeId, Node> map = new HashMap<>();
-    final Map<NodeId, Relay.Responder> listening = new HashMap<>();
+    public final Map<NodeId, Relay.Responder> listening = new HashMap<>();
 
     NodeId register(String name, Node.State state) {
         NodeId id = new NodeId(UUID.randomUUID());
@@ -27,10 +27,10 @@ final class Nodes {
         return id;
     }
 
-    Inspection start(String name, Optional<AuditFiles> files) {
+    public Inspection start(String name, Optional<AuditFiles> files) {
         NodeId id = register(name, Node.State.UP);
         Inspection inspection = Inspection.of(new Inspection.Local(id, name, files, new Direct(id)), sealer);
-        listening.put(id, inspection.responder());
+        listening.put(id, inspection.peers());
         return inspection;
     }
 

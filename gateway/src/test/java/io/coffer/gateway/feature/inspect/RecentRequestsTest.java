@@ -8,6 +8,7 @@ import io.coffer.common.metadata.account.Account;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.feature.inspect.RecentRequests.Kind;
+import io.coffer.gateway.store.peer.Omission;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;

@@ -81,6 +81,7 @@ public final class AccountRules {
         }
         AccessKeyRules.of(tx, c.id(), "").forEach(key -> AccessKeyRules.delete(tx, key));
         TenantRules.leave(tx, stored.account());
+        RateRows.delete(tx, Subjects.ofAccount(c.id()));
         Ledgers.delete(tx, new QuotaHolder.OfAccount(c.id()));
         ChangeLog.note(tx, Subjects.ofAccount(c.id()));
         tx.delete(AccountRows.ACCOUNTS, AccountRows.account(c.id()));

@@ -35,6 +35,7 @@ public final class TenantRules {
         if (tx.first(AccountRows.ACCOUNT_INDEX, accounts, Keys.successor(accounts)) != null) {
             throw new RefusedException(Refusal.ENTITY_IN_USE, "it has accounts");
         }
+        RateRows.delete(tx, Subjects.ofTenant(name));
         Ledgers.delete(tx, new QuotaHolder.OfTenant(name));
         tx.delete(AccountRows.TENANTS, AccountRows.tenant(name));
     }

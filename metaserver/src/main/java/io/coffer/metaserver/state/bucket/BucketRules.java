@@ -19,11 +19,13 @@ import io.coffer.common.metadata.bucket.BucketReply;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PolicyChange;
+import io.coffer.common.metadata.identity.Subjects;
 import io.coffer.common.metadata.quota.Quota;
 import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.account.AccountRules;
+import io.coffer.metaserver.state.account.RateRows;
 import io.coffer.metaserver.state.account.StoredAccount;
 import io.coffer.metaserver.state.cluster.Allocators;
 import io.coffer.metaserver.state.cluster.ClusterRows;
@@ -205,6 +207,7 @@ public final class BucketRules {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "nobody is deleting the bucket");
         }
         BucketSettingRules.deleteAll(tx, bucket);
+        RateRows.delete(tx, Subjects.ofBucket(bucket.id()));
         Ledgers.delete(tx, new QuotaHolder.OfBucket(bucket.id()));
         tx.delete(BucketRows.PURGES, BucketRows.purge(bucket.id()));
         if (!bucket.policyChange().equals(PolicyChange.NONE)) {

@@ -66,9 +66,8 @@ public final class QuotaRules {
         Quota found = Ledgers.find(tx, c.holder());
         Quota before = found == null ? Ledgers.blank(stamp, c.holder(), name) : found;
         QuotaLimits old = before.limits();
-        if (!old.isUnlimited() && old.setBy().compareTo(limits.setBy()) > 0) {
-            String by = old.setBy() == QuotaLimits.Authority.OPERATOR ? "an operator" : "the tenant's administrator";
-            throw new RefusedException(Refusal.QUOTA_PROTECTED, by + " has set this quota, and you cannot change it");
+        if (!old.isUnlimited()) {
+            old.setBy().requireChangeableBy(limits.setBy(), "quota");
         }
         QuotaLimits expected = c.expected();
         if (expected != null && !(expected.isUnlimited() ? old.isUnlimited() : expected.equals(old))) {

@@ -18,6 +18,7 @@ import io.coffer.common.metadata.identity.User;
 import io.coffer.metaserver.state.account.AccessKeyRules;
 import io.coffer.metaserver.state.account.AccountRules;
 import io.coffer.metaserver.state.account.ChangeLog;
+import io.coffer.metaserver.state.account.RateRows;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Transaction;
@@ -92,6 +93,7 @@ final class EntityRules {
         }
         keys.forEach(key -> AccessKeyRules.delete(tx, key));
         reindex(tx, old.id(), entries(old), List.of());
+        RateRows.delete(tx, Subjects.ofEntity(old.id()));
         tx.delete(IdentityRows.ENTITIES, IdentityRows.entity(old.id()));
         ChangeLog.note(tx, Subjects.ofEntity(old.id()));
     }

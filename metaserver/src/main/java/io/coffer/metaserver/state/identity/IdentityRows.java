@@ -12,8 +12,8 @@ import io.coffer.metaserver.store.Table;
 import io.coffer.proto.metadata.IdentityMessages;
 
 /** The tables and row keys of entities. See {@code docs/internals/formats/identity.md}. */
-final class IdentityRows {
-    static final Table<Entity> ENTITIES =
+public final class IdentityRows {
+    public static final Table<Entity> ENTITIES =
             Table.ofMessages(Family.ACCOUNTS, IdentityMessages.Entity.parser(), Entity::toMessage, Entity::fromMessage);
 
     /** The ids of entities, by name and by what they link to. */
@@ -24,7 +24,7 @@ final class IdentityRows {
 
     private IdentityRows() {}
 
-    static byte[] entity(String id) {
+    public static byte[] entity(String id) {
         return Keys.utf8("e" + id);
     }
 

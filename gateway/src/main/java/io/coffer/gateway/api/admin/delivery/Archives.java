@@ -3,6 +3,7 @@ package io.coffer.gateway.api.admin.delivery;
 import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.access.share.DocumentMemory;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -62,6 +63,7 @@ final class Archives {
         boolean dryRun = request.switchedOn("dryRun");
         Callers.Call call = callers.ofLister(request, prefix);
         Downloads.requireOffered(call, request.signed());
+        request.charge(call.bucket(), RequestClass.LIST);
         Visit visit = Downloads.visit(request.signed(), Headers.EMPTY);
         Archive archive = new Archive(request, call.bucket(), prefix);
         boolean handedOver = false;

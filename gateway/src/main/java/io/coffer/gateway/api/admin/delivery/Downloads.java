@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.admin.delivery;
 
+import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.access.request.Permit;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -70,6 +71,7 @@ final class Downloads {
             throw Callers.lacking("s3:GetObject on the object");
         }
         requireOffered(call, request.signed());
+        request.charge(call.bucket(), RequestClass.READ);
         Terms terms = new Terms(Terms.OK, Caching.NEVER, version -> {
             permit.check(version);
             call.requireKeyOf(version);

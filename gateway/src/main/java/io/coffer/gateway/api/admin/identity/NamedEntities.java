@@ -22,11 +22,11 @@ import java.util.Optional;
  * Finds the users, groups, roles and policies that a request names, and checks the IAM action of its route on them. That something is missing
  * is told only to a caller who would have been allowed. Thread-safe.
  */
-final class NamedEntities {
+public final class NamedEntities {
     private final Entities entities;
     private final AdminScopeCheck reach;
 
-    NamedEntities(AdminParts parts, AdminScopeCheck reach) {
+    public NamedEntities(AdminParts parts, AdminScopeCheck reach) {
         this.entities = parts.identities().entities();
         this.reach = reach;
     }
@@ -36,7 +36,7 @@ final class NamedEntities {
     }
 
     /** The entity that the path names under the word for its kind. */
-    <E extends Entity> E allowed(AdminRequest request, Class<E> type) throws AdminException, RequestException {
+    public <E extends Entity> E allowed(AdminRequest request, Class<E> type) throws AdminException, RequestException {
         return allowed(
                 request,
                 request.caller(),

@@ -4,6 +4,7 @@ import static io.coffer.gateway.api.admin.route.Access.FULL;
 import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
+import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.quota.Quantity;
@@ -72,7 +73,7 @@ public final class QuotaRoutes {
                                 "Account",
                                 READ_ONLY.orOwn("iam:GetAccountSummary"),
                                 FULL.orTenantAdmin(),
-                                request -> account(request, reach),
+                                request -> new QuotaHolder.OfAccount(account(request, reach)),
                                 BYTES,
                                 OBJECTS,
                                 BUCKETS,
@@ -90,13 +91,12 @@ public final class QuotaRoutes {
                 .toList();
     }
 
-    private static QuotaHolder account(AdminRequest request, AdminScopeCheck reach)
-            throws AdminException, RequestException {
+    static AccountId account(AdminRequest request, AdminScopeCheck reach) throws AdminException, RequestException {
         Account account = reach.account(request);
         if (request.scope() == Scope.ACCOUNT) {
             reach.require(request, account, "*", null);
         }
-        return new QuotaHolder.OfAccount(account.id());
+        return account.id();
     }
 
     private List<Route> level(String level, Access see, Access change, Lookup holders, Field... limits) {
@@ -175,7 +175,7 @@ public final class QuotaRoutes {
         return limits;
     }
 
-    private static QuotaLimits.Authority authority(AdminRequest request) {
+    static QuotaLimits.Authority authority(AdminRequest request) {
         return switch (request.scope()) {
             case CLUSTER -> QuotaLimits.Authority.OPERATOR;
             case TENANT -> QuotaLimits.Authority.TENANT;

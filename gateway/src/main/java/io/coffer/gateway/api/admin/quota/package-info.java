@@ -1,4 +1,4 @@
-/** The admin routes for the quotas of tenants, accounts and buckets. */
+/** The admin routes for the quotas and rate limits of tenants, accounts, users and buckets. */
 @NullMarked
 package io.coffer.gateway.api.admin.quota;
 

@@ -10,6 +10,7 @@ import io.coffer.gateway.access.browser.S3Address;
 import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.access.meter.Metering;
 import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.settings.NewBuckets;
 import io.coffer.gateway.access.settings.ProfileChanges;
@@ -22,6 +23,8 @@ import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.quota.Quotas;
+import io.coffer.gateway.feature.rate.RateLimits;
+import io.coffer.gateway.feature.rate.RateShares;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.usage.UsageReports;
 import io.coffer.gateway.feature.verify.Verifier;
@@ -72,6 +75,9 @@ public record AdminParts(
         KeyRewraps rewraps,
         Inspection inspection,
         DeliveryParts delivery,
+        Metering metering,
+        RateLimits rateLimits,
+        RateShares rateShares,
         Verifier verifier,
         BackupJobs backups,
         ClusterHealth health,

@@ -1,7 +1,10 @@
 package io.coffer.gateway.api.admin.route;
 
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
 import java.util.LinkedHashMap;
@@ -25,6 +28,7 @@ public final class AdminRequest {
     private final List<String> segments;
     private final Request http;
     private final Browser browser;
+    private Charger charger = (_, _) -> {};
     private final JsonNode body;
     private final Map<String, String> notes = new LinkedHashMap<>();
 
@@ -85,6 +89,22 @@ public final class AdminRequest {
                 }
             }
         }
+    }
+
+    /** Charges an authorised read of a bucket's objects to its owner, and may wait for a rate limit. */
+    @FunctionalInterface
+    public interface Charger {
+        void charge(Bucket bucket, RequestClass kind) throws RequestException;
+    }
+
+    public AdminRequest chargedBy(Charger ofExchange) {
+        charger = ofExchange;
+        return this;
+    }
+
+    /** SlowDown. */
+    public void charge(Bucket bucket, RequestClass kind) throws RequestException {
+        charger.charge(bucket, kind);
     }
 
     public Route route() {

@@ -63,6 +63,7 @@ public final class CopySources {
         Switches ofSource = switches.ofBucket(bucket);
         ofSource.requireTransport(request.secure());
         requireAsClosed(request, bucket, ofSource);
+        request.notes().chargeSource(bucket);
         ObjectVersion version = findOrDeny(request, bucket, name, asked);
         request.notes().copies(new RequestNotes.Source(bucket, name, version.size()));
         request.notes().hasSize(version.size());

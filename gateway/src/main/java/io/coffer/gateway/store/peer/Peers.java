@@ -1,4 +1,4 @@
-package io.coffer.gateway.feature.inspect;
+package io.coffer.gateway.store.peer;
 
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
@@ -23,17 +23,18 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Asks this node and the others at once, and answers their questions. Both travel as JSON. Thread-safe. */
-final class Peers implements Relay.Responder {
+public final class Peers implements Relay.Responder {
     private static final Logger LOG = LoggerFactory.getLogger(Peers.class);
 
     private final Peer self;
     private final Relay relay;
     private final Map<String, Topic<?, ?>> topics = new ConcurrentHashMap<>();
 
-    record Peer(NodeId id, String name, boolean up) {}
+    public record Peer(NodeId id, String name, boolean up) {}
 
     /** A kind of question, and this node's way to answer it. */
-    record Topic<Q, A>(String name, Class<Q> question, Class<A> answer, Function<Q, A> answering, Executor executor) {
+    public record Topic<Q, A>(
+            String name, Class<Q> question, Class<A> answer, Function<Q, A> answering, Executor executor) {
         private CompletableFuture<A> answerHere(Q asked) {
             // In two stages, so that a full executor fails the result instead of throwing.
             return CompletableFuture.completedFuture(asked).thenApplyAsync(answering, executor);
@@ -47,14 +48,14 @@ final class Peers implements Relay.Responder {
         }
     }
 
-    record Answers<A>(Map<Peer, A> given, List<Omission> omissions) {}
+    public record Answers<A>(Map<Peer, A> given, List<Omission> omissions) {}
 
-    Peers(NodeId id, String name, Relay relay) {
+    public Peers(NodeId id, String name, Relay relay) {
         this.self = new Peer(id, name, true);
         this.relay = relay;
     }
 
-    <Q, A> Topic<Q, A> serve(Topic<Q, A> topic) {
+    public <Q, A> Topic<Q, A> serve(Topic<Q, A> topic) {
         topics.put(topic.name(), topic);
         return topic;
     }
@@ -67,8 +68,12 @@ final class Peers implements Relay.Responder {
                 : served.answerOther(question);
     }
 
+    public Peer self() {
+        return self;
+    }
+
     /** This node, and the others of these roles. */
-    List<Peer> of(Set<Node.Role> roles) {
+    public List<Peer> of(Set<Node.Role> roles) {
         List<Peer> peers = new ArrayList<>(List.of(self));
         for (Node node : relay.others()) {
             if (roles.contains(node.role())) {
@@ -79,7 +84,7 @@ final class Peers implements Relay.Responder {
     }
 
     /** Returns within the relay's deadline. Each peer has either an answer or an omission. */
-    <Q, A> Answers<A> ask(Topic<Q, A> topic, List<Peer> peers, Function<Peer, Q> questions) {
+    public <Q, A> Answers<A> ask(Topic<Q, A> topic, List<Peer> peers, Function<Peer, Q> questions) {
         Answers<A> answers = new Answers<>(new LinkedHashMap<>(), new ArrayList<>());
         Map<Peer, CompletableFuture<A>> pending = new LinkedHashMap<>();
         for (Peer peer : peers) {

@@ -1,4 +1,4 @@
-package io.coffer.gateway.feature.inspect;
+package io.coffer.gateway.store.peer;
 
 /**
  * A node whose records are missing from a result.

@@ -1,0 +1,223 @@
+package io.coffer.gateway.access.meter;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.identity.Subjects;
+import io.coffer.common.metadata.rate.Rate;
+import io.coffer.gateway.access.share.Turns;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.Principal;
+import io.coffer.gateway.core.sender.Identity;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Charges one request to its payer: counts it, and delays it and its bytes for rate limits. Used by the request's thread. */
+public final class Charge {
+    private final Metering metering;
+    private @Nullable Payer payer;
+    private Meter meter = Meter.NONE;
+    private RequestClass kind = RequestClass.READ;
+    private Turns.@Nullable Turn turn;
+    private long waitedNanos;
+    private volatile boolean delayed;
+
+    /** The bytes of a form that were read before its sender was known. */
+    private long earlyBytes;
+
+    /** A slot that a request gives up while it waits, so that a limited tenant cannot occupy the slots of its neighbours. */
+    public interface Slot {
+        void release();
+
+        default void reclaim() throws RequestException {}
+    }
+
+    private record Payer(Identity sender, @Nullable Bucket bucket, AccountId account, String tenant) {
+        /** The narrowest holder comes first, so that its waiting requests stay out of the queues of the wider ones. */
+        List<String> holders() {
+            List<String> holders = new ArrayList<>(4);
+            if (sender instanceof Identity.Signed signed) {
+                // A session of a role counts for the user who has assumed it.
+                holders.add(Subjects.ofEntity(
+                        signed.principal() instanceof Principal.User user
+                                ? user.id()
+                                : signed.standing().lineage().entity()));
+            }
+            if (bucket != null) {
+                holders.add(Subjects.ofBucket(bucket.id()));
+            }
+            holders.add(Subjects.ofAccount(account));
+            holders.add(Subjects.ofTenant(tenant));
+            return holders;
+        }
+    }
+
+    Charge(Metering metering) {
+        this.metering = metering;
+    }
+
+    /** Admits a request once it is authorised, so that strangers cannot spend the limits or the money of an owner. SlowDown. */
+    public void admit(Identity sender, @Nullable Bucket bucket, RequestClass requestClass, Slot slot)
+            throws RequestException {
+        Payer next = payer(sender, bucket);
+        if (next == null) {
+            return;
+        }
+        payer = next;
+        kind = requestClass;
+        waitedNanos = 0;
+        meter = count(next, kind, slot);
+        if (earlyBytes > 0) {
+            payEarlyBytes(slot);
+        }
+        beginTurn();
+    }
+
+    /** Admits the read of a copy's source, for which the owner of the source pays. SlowDown. */
+    public void admitSource(Identity sender, Bucket source, Slot slot) throws RequestException {
+        count(Objects.requireNonNull(payer(sender, source)), RequestClass.READ, slot);
+        // A copy would keep its turn for seconds.
+        endTurn();
+    }
+
+    private @Nullable Payer payer(Identity sender, @Nullable Bucket bucket) throws RequestException {
+        if (sender instanceof Identity.Signed signed
+                && (bucket == null || bucket.owner().equals(signed.accountId()))) {
+            return new Payer(sender, bucket, signed.accountId(), signed.tenant());
+        }
+        return bucket == null
+                ? null
+                : new Payer(sender, bucket, bucket.owner(), metering.owners().tenantOf(bucket.owner()));
+    }
+
+    private Meter count(Payer charged, RequestClass requestClass, Slot slot) throws RequestException {
+        Rate rate = switch (requestClass) {
+            case READ -> Rate.READS;
+            case WRITE, DELETE -> Rate.WRITES;
+            case LIST -> Rate.LISTS;
+        };
+        List<Throttle> owed = takeAvailable(throttles(charged, rate), 1);
+        if (!owed.isEmpty()) {
+            endTurn();
+            slot.release();
+            for (Throttle throttle : owed) {
+                if (!throttle.tryTake(1)) {
+                    long start = System.nanoTime();
+                    throttle.awaitRequest(metering.patience().toNanos() - waitedNanos);
+                    waitedNanos += System.nanoTime() - start;
+                }
+            }
+            slot.reclaim();
+        }
+        Meter counting = metering.meters().of(charged.account(), charged.bucket());
+        counting.request(requestClass);
+        return counting;
+    }
+
+    private void payEarlyBytes(Slot slot) throws RequestException {
+        long bytes = earlyBytes;
+        earlyBytes = 0;
+        meter.received(bytes);
+        List<Throttle> owed = takeAvailable(inbound(), bytes);
+        if (!owed.isEmpty()) {
+            slot.release();
+            try {
+                await(owed, bytes);
+            } catch (InterruptedIOException e) {
+                throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+            }
+            slot.reclaim();
+        }
+    }
+
+    /** The limits on the request's body. They are looked up for each piece, so that a change reaches running transfers. */
+    List<Throttle> inbound() {
+        return throttles(payer, Rate.BYTES_IN);
+    }
+
+    /** The limits on the response's body. */
+    List<Throttle> outbound() {
+        return kind == RequestClass.READ ? throttles(payer, Rate.BYTES_OUT) : List.of();
+    }
+
+    private List<Throttle> throttles(@Nullable Payer charged, Rate rate) {
+        if (charged == null || metering.throttles().isEmpty()) {
+            return List.of();
+        }
+        List<Throttle> found = new ArrayList<>();
+        for (String holder : charged.holders()) {
+            Throttle throttle = metering.throttles().find(holder, rate);
+            if (throttle != null) {
+                found.add(throttle);
+            }
+        }
+        return found;
+    }
+
+    static int sliceBytes(List<Throttle> throttles, int wanted) {
+        int bytes = wanted;
+        for (Throttle throttle : throttles) {
+            bytes = Math.min(bytes, throttle.sliceBytes());
+        }
+        return bytes;
+    }
+
+    /** Takes from one throttle after the other until one has no tokens, and returns that one with the rest. */
+    static List<Throttle> takeAvailable(List<Throttle> throttles, long amount) {
+        for (int i = 0; i < throttles.size(); i++) {
+            if (!throttles.get(i).tryTake(amount)) {
+                return throttles.subList(i, throttles.size());
+            }
+        }
+        return List.of();
+    }
+
+    void await(List<Throttle> throttles, long bytes) throws InterruptedIOException {
+        for (Throttle throttle : throttles) {
+            if (!throttle.tryTake(bytes)) {
+                endTurn();
+                delayed = true;
+                throttle.awaitBytes(bytes);
+                delayed = false;
+            }
+        }
+    }
+
+    /** Whether a transfer is waiting for a limit. Any thread may ask. */
+    boolean isDelayed() {
+        return delayed;
+    }
+
+    void received(long bytes) {
+        if (payer == null) {
+            earlyBytes += bytes;
+        } else {
+            meter.received(bytes);
+        }
+    }
+
+    void sent(long bytes) {
+        meter.sent(bytes);
+    }
+
+    /** Takes a turn for the next step of work if the gateway is overloaded. */
+    void beginTurn() {
+        if (turn == null && payer != null) {
+            turn = metering.overload().enter(payer.account(), payer.tenant());
+        }
+    }
+
+    void endTurn() {
+        if (turn != null) {
+            turn.close();
+            turn = null;
+        }
+    }
+
+    boolean hasTurn() {
+        return turn != null;
+    }
+}

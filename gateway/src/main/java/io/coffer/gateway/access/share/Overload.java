@@ -1,0 +1,92 @@
+package io.coffer.gateway.access.share;
+
+import com.sun.management.OperatingSystemMXBean;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
+import io.coffer.common.time.Ticker;
+import io.coffer.gateway.core.error.RequestException;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives each tenant the same number of running requests while the processors are saturated and several tenants are active. Otherwise a tenant's
+ * part of the processors would grow with its connections. Thread-safe.
+ */
+public final class Overload implements Measured {
+    private static final double BEGINS_AT_LOAD = 0.9;
+    private static final double ENDS_AT_LOAD = 0.7;
+    private static final long SAMPLE_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final int TURNS_PER_PROCESSOR = 8;
+
+    /** A request then runs without a turn, because the holders may be waiting for a failed node. */
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    private final Turns turns;
+    private final DoubleSupplier load;
+    private final Ticker ticker;
+    private final AtomicLong sampledNanos;
+    private volatile String sampler = "";
+    private volatile boolean overloaded;
+
+    /** @param load the busy fraction of the processors since the last call */
+    public Overload(int turnsPerTenant, DoubleSupplier load, Ticker ticker) {
+        this.turns =
+                new Turns("requests", new Turns.Limits(Integer.MAX_VALUE, turnsPerTenant, Integer.MAX_VALUE, PATIENCE));
+        this.load = load;
+        this.ticker = ticker;
+        this.sampledNanos = new AtomicLong(ticker.nanos());
+    }
+
+    /** Watches the processors of this host or container. */
+    public static Overload ofHost() {
+        return new Overload(
+                TURNS_PER_PROCESSOR * Runtime.getRuntime().availableProcessors(),
+                () -> ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getCpuLoad(),
+                Ticker.SYSTEM);
+    }
+
+    /**
+     * Waits for a turn during an overload, and otherwise returns null at once. The caller closes the turn before it waits for its client.
+     *
+     * @param tenant the account's tenant; empty for none
+     */
+    public Turns.@Nullable Turn enter(AccountId account, String tenant) {
+        if (!isOverloaded(tenant.isEmpty() ? account.value() : tenant)) {
+            return null;
+        }
+        try {
+            Turns.Turn turn = turns.enter(Party.of(account, tenant));
+            // Requests that never block would otherwise queue in the scheduler, which knows no tenants.
+            Thread.yield();
+            return turn;
+        } catch (RequestException waitedTooLong) {
+            return null;
+        }
+    }
+
+    /** No tenant takes two samples in a row, so an overload ends when one tenant is left. */
+    private boolean isOverloaded(String tenant) {
+        boolean other = !tenant.equals(sampler);
+        if (!other && !overloaded) {
+            return false;
+        }
+        long now = ticker.nanos();
+        long sampled = sampledNanos.get();
+        if (other && now - sampled >= SAMPLE_NANOS && sampledNanos.compareAndSet(sampled, now)) {
+            overloaded = !sampler.isEmpty() && load.getAsDouble() >= (overloaded ? ENDS_AT_LOAD : BEGINS_AT_LOAD);
+            sampler = tenant;
+        } else if (now - sampled >= 3 * SAMPLE_NANOS) {
+            overloaded = false;
+        }
+        return overloaded;
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return turns.metrics();
+    }
+}
