@@ -42,7 +42,9 @@ public final class MeteredExchange implements DelegatingExchange, AutoCloseable 
 
     @Override
     public void respond(ResponseHead head, ByteBuffer document) throws IOException {
-        charge.sent(document.remaining());
+        if (document.hasRemaining()) {
+            charge.sent(document.remaining());
+        }
         exchange.respond(head, document);
     }
 

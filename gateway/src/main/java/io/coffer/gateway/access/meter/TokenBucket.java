@@ -47,6 +47,10 @@ public final class TokenBucket {
         return balance < 0;
     }
 
+    public synchronized long taken() {
+        return taken;
+    }
+
     /** All tokens that were taken, without those that are still owed. It rises smoothly even if the takers are few and large. */
     public synchronized double spent() {
         refill();

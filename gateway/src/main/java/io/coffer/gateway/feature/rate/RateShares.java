@@ -240,7 +240,7 @@ public final class RateShares implements Throttle.Source, Measured {
             series.counter(
                     "coffer.rate.used",
                     "The requests or bytes that this gateway has counted towards that limit",
-                    () -> share == null ? 0 : Math.ceil(share.throttle.tokens().spent()));
+                    () -> share == null ? 0 : share.throttle.tokens().taken());
             series.counter(
                     "coffer.rate.delayed",
                     "Requests, or slices of transfers, that waited for it",

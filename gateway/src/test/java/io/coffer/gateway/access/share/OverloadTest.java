@@ -1,0 +1,51 @@
+package io.coffer.gateway.access.share;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.coffer.common.id.AccountId;
+import org.junit.jupiter.api.Test;
+
+final class OverloadTest {
+    private static final AccountId ACCOUNT = new AccountId("000000000001");
+
+    private volatile long seconds;
+    private volatile double load = 1;
+    private final Overload overload = new Overload(1, () -> load, () -> seconds * 1_000_000_000);
+
+    /** Sends a request of each tenant in each of five seconds, and tells whether the last one needed a turn. */
+    private boolean needTurns(String... tenants) {
+        boolean needed = false;
+        for (int i = 0; i < 5; i++) {
+            seconds = seconds + 1;
+            for (String tenant : tenants) {
+                try (Turns.Turn turn = overload.enter(ACCOUNT, tenant)) {
+                    needed = turn != null;
+                }
+            }
+        }
+        return needed;
+    }
+
+    @Test
+    void turnsAreNeededOnlyWhileSeveralTenantsSaturateTheProcessors() {
+        assertThat(needTurns("a")).isFalse();
+        assertThat(needTurns("a", "b")).isTrue();
+        assertThat(needTurns("a")).isFalse();
+        load = 0.5;
+        assertThat(needTurns("a", "b")).isFalse();
+    }
+
+    @Test
+    void aTenantPassesTheWaitingRequestsOfAnother() {
+        needTurns("a", "b");
+        Turns.Turn first = overload.enter(ACCOUNT, "a");
+        Thread.startVirtualThread(() -> overload.enter(ACCOUNT, "a"));
+        await().until(() -> overload.metrics().value("coffer.admission.waiting")
+                        + overload.metrics().value("coffer.admission.refused")
+                == 1);
+
+        assertThat(overload.enter(ACCOUNT, "b")).isNotNull();
+        first.close();
+    }
+}
