@@ -2,7 +2,7 @@ import { SimpleGrid, Stack, Text } from "@mantine/core";
 import type { ReactNode } from "react";
 import { isRefusal } from "../api/http";
 import { useBucket } from "../buckets/useBucket";
-import { QuotaCard } from "../quotas/QuotaCard";
+import { LimitCards } from "../limits/LimitCards";
 import { Failure } from "../ui/Failure";
 import { AccessLogs } from "./AccessLogs";
 import { Compression } from "./Compression";
@@ -42,7 +42,7 @@ export default function BucketSettings() {
         <Delivery />
       </Cards>
       <Cards title={t.otherGroup}>
-        <QuotaCard kind="bucket" name={bucket} />
+        <LimitCards kind="bucket" name={bucket} />
         <Compression />
         <Tags />
       </Cards>

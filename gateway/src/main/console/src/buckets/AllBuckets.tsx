@@ -4,8 +4,9 @@ import { Link } from "react-router";
 import { admin, answer, type Schema } from "../api/admin";
 import { usePages } from "../api/queries";
 import { bytes, count } from "../language/format";
-import { LoadAndEditQuota } from "../quotas/dialogs";
-import { t as quotas } from "../quotas/texts";
+import { LoadAndEditLimits } from "../limits/dialogs";
+import { QUOTA } from "../limits/quota";
+import { RATE_LIMIT } from "../limits/rate";
 import { useSession } from "../session/useSession";
 import { type Column, DataTable } from "../ui/DataTable";
 import { useDialog } from "../ui/Dialog";
@@ -46,13 +47,18 @@ export default function AllBuckets({ prefix }: { prefix: string }) {
     (row) => row.bucket,
     ({ bucket, versions, deleteMarkers }) => (
       <>
-        <Menu.Item
-          onClick={() =>
-            open((close) => <LoadAndEditQuota holder={{ kind: "bucket", name: bucket }} onClose={close} />)
-          }
-        >
-          {quotas.edit}
-        </Menu.Item>
+        {[QUOTA, RATE_LIMIT].map((family) => (
+          <Menu.Item
+            key={family.command}
+            onClick={() =>
+              open((close) => (
+                <LoadAndEditLimits family={family} holder={{ kind: "bucket", name: bucket }} onClose={close} />
+              ))
+            }
+          >
+            {family.texts.edit}
+          </Menu.Item>
+        ))}
         <Menu.Item
           color="red"
           onClick={() =>

@@ -12,6 +12,7 @@ import {
   Settings,
   ShieldCheck,
   SlidersHorizontal,
+  Timer,
   Users,
 } from "lucide-react";
 import { type ComponentType, lazy } from "react";
@@ -54,7 +55,20 @@ const groups: SectionGroup[] = [
         needs: "ListTenants",
         page: lazy(() => import("../tenants")),
       },
-      { path: "/quotas", title: t.quotas, icon: ChartPie, needs: "ListQuotas", page: lazy(() => import("../quotas")) },
+      {
+        path: "/quotas",
+        title: t.quotas,
+        icon: ChartPie,
+        needs: "ListQuotas",
+        page: lazy(() => import("../limits").then(({ Quotas }) => ({ default: Quotas }))),
+      },
+      {
+        path: "/rate-limits",
+        title: t.rateLimits,
+        icon: Timer,
+        needs: "ListRateLimits",
+        page: lazy(() => import("../limits").then(({ RateLimits }) => ({ default: RateLimits }))),
+      },
       {
         path: "/profiles",
         title: t.profiles,

@@ -1,12 +1,12 @@
 import { Alert } from "@mantine/core";
 import { TriangleAlert } from "lucide-react";
 import { useAdmin } from "../api/admin";
+import { LimitCards } from "../limits/LimitCards";
 import { AccountTable, CreateAccount } from "../people/accounts/Accounts";
 import { Usage } from "../people/accounts/Usage";
 import { ActionsMenu, SectionButton } from "../people/parts";
 import { t as people } from "../people/texts";
 import { LevelProfile } from "../profiles/LevelProfile";
-import { QuotaCard } from "../quotas/QuotaCard";
 import { useSession } from "../session/useSession";
 import { useDialog } from "../ui/Dialog";
 import { Loaded } from "../ui/Loaded";
@@ -50,7 +50,7 @@ export function TenantPage() {
             <Section title={people.accounts} actions={createAccount}>
               <AccountTable tenant={tenant} open={open} />
             </Section>
-            <QuotaCard kind="tenant" name={tenant} />
+            <LimitCards kind="tenant" name={tenant} />
             <Usage of={{ tenant }} />
             <LevelProfile level={{ kind: "tenant", name: tenant }} />
           </>

@@ -3,8 +3,8 @@ import { UsersRound } from "lucide-react";
 import { Link } from "react-router";
 import { useAdmin } from "../../api/admin";
 import { KeyList } from "../../keys/KeyList";
+import { LimitCards } from "../../limits/LimitCards";
 import { LevelProfile } from "../../profiles/LevelProfile";
-import { QuotaCard } from "../../quotas/QuotaCard";
 import { useSession } from "../../session/useSession";
 import { useDialog } from "../../ui/Dialog";
 import { Loaded } from "../../ui/Loaded";
@@ -63,7 +63,7 @@ export function AccountPage() {
               </Section>
               <PublicAccess account={account} open={open} />
             </SimpleGrid>
-            <QuotaCard kind="account" name={account} />
+            <LimitCards kind="account" name={account} />
             <Usage of={{ account }} />
             <KeyList account={account} />
             <LevelProfile level={{ kind: "account", name: account }} />

@@ -4,8 +4,8 @@ import { useState } from "react";
 import { useNavigate } from "react-router";
 import { type Schema, useAdmin } from "../../api/admin";
 import { rowsOf } from "../../api/queries";
+import { LimitCards } from "../../limits/LimitCards";
 import { LevelProfile } from "../../profiles/LevelProfile";
-import { QuotaCard } from "../../quotas/QuotaCard";
 import { useSession } from "../../session/useSession";
 import { type Column, DataTable } from "../../ui/DataTable";
 import { FormDialog, useDialog } from "../../ui/Dialog";
@@ -50,7 +50,7 @@ export function Accounts() {
         </>
       ) : (
         <>
-          <QuotaCard kind="account" name={sender.account} />
+          <LimitCards kind="account" name={sender.account} />
           <LevelProfile level={{ kind: "account", name: sender.account }} />
         </>
       )}

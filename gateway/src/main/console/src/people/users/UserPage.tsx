@@ -1,6 +1,7 @@
 import { Menu, SimpleGrid } from "@mantine/core";
 import { useAdmin } from "../../api/admin";
 import { KeyList } from "../../keys/KeyList";
+import { LimitCards } from "../../limits/LimitCards";
 import { useSession } from "../../session/useSession";
 import { DataTable } from "../../ui/DataTable";
 import { useDialog } from "../../ui/Dialog";
@@ -53,6 +54,7 @@ export function UserPage() {
             </SimpleGrid>
             <Permissions holder={user} shown={shown} open={open} />
             <KeyList account={user.account} user={user.name} />
+            <LimitCards {...user} />
           </>
         )}
       </Loaded>

@@ -8,6 +8,7 @@ export const de: typeof en = {
   people: "Personen",
   tenants: "Mandanten",
   quotas: "Kontingente",
+  rateLimits: "Ratenlimits",
   profiles: "Profile",
   auditLog: "Audit-Protokoll",
   cluster: "Cluster",

@@ -6,6 +6,7 @@ export const en = {
   people: "People",
   tenants: "Tenants",
   quotas: "Quotas",
+  rateLimits: "Rate limits",
   profiles: "Profiles",
   auditLog: "Audit log",
   cluster: "Cluster",

@@ -8,6 +8,7 @@ export const ko: typeof en = {
   people: "사용자 관리",
   tenants: "테넌트",
   quotas: "할당량",
+  rateLimits: "속도 제한",
   profiles: "프로필",
   auditLog: "감사 로그",
   cluster: "클러스터",

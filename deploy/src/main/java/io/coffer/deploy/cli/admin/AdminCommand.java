@@ -66,6 +66,7 @@ public final class AdminCommand implements Callable<Integer> {
             JobCommand.class,
             ProfileCommand.class,
             QuotaCommand.class,
+            RateLimitCommand.class,
             ProtectionCommand.class,
             TokenCommand.class,
             VolumeCommand.class,

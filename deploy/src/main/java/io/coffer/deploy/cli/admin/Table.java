@@ -13,7 +13,7 @@ final class Table {
     private static final String GAP = "  ";
 
     /** How members end that are numbers of bytes. */
-    private static final String BYTES = "bytes";
+    private static final Pattern BYTES = Pattern.compile("(?i)bytes(In|Out)?$");
 
     private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
@@ -74,7 +74,7 @@ final class Table {
         if (value.isArray()) {
             return names(value);
         }
-        if (value.isIntegralNumber() && name.toLowerCase(Locale.ROOT).endsWith(BYTES)) {
+        if (value.isIntegralNumber() && BYTES.matcher(name).find()) {
             return value.asLong() < 0
                     ? value.asString("")
                     : DataSize.ofBytes(value.asLong()).rounded();

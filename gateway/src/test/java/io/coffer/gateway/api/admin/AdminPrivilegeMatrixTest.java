@@ -167,15 +167,19 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FORTt     GET rate-limits
             FORT      GET tenants/campus/rate-limit
             F         PUT tenants/campus/rate-limit {'reads':1}
+            F         PATCH tenants/campus/rate-limit {'reads':1}
             F         DELETE tenants/campus/rate-limit
             FORTALP   GET accounts/lab/rate-limit
             FT        PUT accounts/lab/rate-limit {'reads':1}
+            FT        PATCH accounts/lab/rate-limit {'reads':1}
             FT        DELETE accounts/lab/rate-limit
             FORTALP   GET accounts/lab/users/ann/rate-limit
             FTAL      PUT accounts/lab/users/ann/rate-limit {'reads':1}
+            FTAL      PATCH accounts/lab/users/ann/rate-limit {'reads':1}
             FTAL      DELETE accounts/lab/users/ann/rate-limit
             FORTAL    GET buckets/lab-data/rate-limit
             FTAL      PUT buckets/lab-data/rate-limit {'reads':1}
+            FTAL      PATCH buckets/lab-data/rate-limit {'reads':1}
             FTAL      DELETE buckets/lab-data/rate-limit
             F         PATCH profile {}
             FORTt     GET quotas

@@ -28,6 +28,8 @@ final class RateLimitRoutesTest extends TenantsFixture {
         use(lab);
         assertThat(send("PUT buckets/lab-data/rate-limit {'reads':999}").status())
                 .isEqualTo(403);
+        assertThat(send("PATCH buckets/lab-data/rate-limit {'unset':'reads'}").status())
+                .isEqualTo(403);
         assertThat(send("DELETE buckets/lab-data/rate-limit").status()).isEqualTo(403);
         use(ROOT_KEY);
         assertThat(call("PUT buckets/lab-data/rate-limit {'writes':7}").toString())
@@ -66,6 +68,17 @@ final class RateLimitRoutesTest extends TenantsFixture {
         assertThat(other.list()).isEmpty();
     }
 
+    @Test
+    void aPatchKeepsTheLimitsThatItDoesNotName() {
+        call("PUT accounts/lab/rate-limit {'reads':5,'writes':6}");
+
+        assertThat(call("PATCH accounts/lab/rate-limit {'lists':7,'unset':'writes'}")
+                        .toString())
+                .contains("\"reads\":5", "\"writes\":null", "\"lists\":7");
+        assertThat(send("PATCH accounts/lab/rate-limit {'unset':'reads,lists'}").status())
+                .isEqualTo(204);
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -78,6 +91,7 @@ final class RateLimitRoutesTest extends TenantsFixture {
             })
     void invalidLimitsChangeNothing(String body) {
         assertThat(send("PUT buckets/lab-data/rate-limit " + body).status()).isEqualTo(400);
+        assertThat(send("PATCH buckets/lab-data/rate-limit " + body).status()).isEqualTo(400);
         assertThat(send("GET buckets/lab-data/rate-limit").status()).isEqualTo(204);
     }
 }

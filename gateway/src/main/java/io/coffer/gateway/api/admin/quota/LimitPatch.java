@@ -4,6 +4,7 @@ import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Field;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** The body of a PATCH of limits. It sets the given limits, removes those in {@code unset}, and keeps all others. */
@@ -43,14 +44,13 @@ final class LimitPatch {
     }
 
     /**
-     * The value of a limit after the change.
+     * The new value of a limit; empty if it is kept.
      *
      * @param none the value that stands for no limit
      */
-    long apply(Field limit, long before, long none) throws AdminException {
-        if (unset.contains(limit.name())) {
-            return none;
-        }
-        return request.route().body().contains(limit) ? request.amount(limit.name(), before) : before;
+    OptionalLong value(Field limit, long none) throws AdminException {
+        boolean changed =
+                request.route().body().contains(limit) && (request.has(limit.name()) || unset.contains(limit.name()));
+        return changed ? OptionalLong.of(request.amount(limit.name(), none)) : OptionalLong.empty();
     }
 }

@@ -149,10 +149,10 @@ public final class QuotaRoutes {
         quotas.change(holder, old -> {
             QuotaLimits limits = new QuotaLimits(
                     new Quantity(
-                            patch.apply(BYTES, old.stored().bytes(), none),
-                            patch.apply(OBJECTS, old.stored().objects(), none)),
-                    patch.apply(BUCKETS, old.buckets(), none),
-                    (int) patch.apply(SOFT, old.softPercent(), 0),
+                            patch.value(BYTES, none).orElse(old.stored().bytes()),
+                            patch.value(OBJECTS, none).orElse(old.stored().objects())),
+                    patch.value(BUCKETS, none).orElse(old.buckets()),
+                    (int) patch.value(SOFT, 0).orElse(old.softPercent()),
                     authority(request));
             if (limits.isUnlimited() && setsSoftLevel) {
                 throw AdminException.invalid("a soft level needs at least one limit");

@@ -38,11 +38,11 @@ import java.util.stream.Stream;
 /** The routes for rate limits. A tenant or an account is limited from above; users and buckets can also be limited by their own account. */
 public final class RateLimitRoutes {
     private static final Map<Rate, Field> FIELDS = new EnumMap<>(Map.of(
-            Rate.READS, Field.amount("reads", "The limit on reads per second. Default: none."),
-            Rate.WRITES, Field.amount("writes", "The limit on writes and deletions per second. Default: none."),
-            Rate.LISTS, Field.amount("lists", "The limit on listings per second. Default: none."),
-            Rate.BYTES_IN, Field.amount("bytesIn", "The limit on uploaded bytes per second. Default: none."),
-            Rate.BYTES_OUT, Field.amount("bytesOut", "The limit on downloaded bytes per second. Default: none.")));
+            Rate.READS, Field.amount("reads", "The limit on reads per second."),
+            Rate.WRITES, Field.amount("writes", "The limit on writes and deletions per second."),
+            Rate.LISTS, Field.amount("lists", "The limit on listings per second."),
+            Rate.BYTES_IN, Field.amount("bytesIn", "The limit on uploaded bytes per second."),
+            Rate.BYTES_OUT, Field.amount("bytesOut", "The limit on downloaded bytes per second.")));
 
     private final RateLimits limits;
     private final RateShares shares;
@@ -115,6 +115,14 @@ public final class RateLimitRoutes {
                         .body(FIELDS.values().toArray(Field[]::new))
                         .mayAnswer(ListedRateLimit.class, request -> replace(holders.run(request), request)),
                 route(
+                                "Patch" + level + "RateLimit",
+                                "PATCH " + path,
+                                change,
+                                "Changes some rate limits of one " + noun
+                                        + ", and keeps the others. The answer is empty if none is left.")
+                        .body(LimitPatch.fields(FIELDS.values().toArray(Field[]::new)))
+                        .mayAnswer(ListedRateLimit.class, request -> patch(holders.run(request), request)),
+                route(
                                 "Delete" + level + "RateLimit",
                                 "DELETE " + path,
                                 change,
@@ -137,6 +145,17 @@ public final class RateLimitRoutes {
             throw AdminException.invalid("give at least one limit, or delete the rate limit to have none");
         }
         limits.change(holder, new Rates(given, QuotaRoutes.authority(request)));
+        return show(holder);
+    }
+
+    private Optional<ListedRateLimit> patch(String holder, AdminRequest request)
+            throws AdminException, RefusedException, RequestException {
+        LimitPatch patch = new LimitPatch(request);
+        Map<Rate, Long> changes = new EnumMap<>(Rate.class);
+        for (Map.Entry<Rate, Field> field : FIELDS.entrySet()) {
+            patch.value(field.getValue(), QuotaLimits.UNLIMITED).ifPresent(value -> changes.put(field.getKey(), value));
+        }
+        limits.change(holder, new Rates(changes, QuotaRoutes.authority(request)));
         return show(holder);
     }
 

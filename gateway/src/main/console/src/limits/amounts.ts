@@ -29,3 +29,17 @@ export function exactSize(size: number): string {
 export const parseCount = (text: string) => (/^\d{1,18}$/.test(text) ? Number(text) : Number.NaN);
 
 export const parsePercent = (text: string) => Number(/^(100|[1-9]\d?)\s*%?$/.exec(text)?.[1]);
+
+const PER_SECOND = /\s*\/\s*s(ec)?$/i;
+const MIN_BANDWIDTH = 1024;
+
+export const parseRequestRate = (text: string) => parseCount(text.replace(PER_SECOND, "")) || Number.NaN;
+
+/** Reads "10 MB/s", "10 MiB" or "100 Mbit/s" as bytes per second. "10 Mb/s" is refused, because it may mean bits or bytes. */
+export function parseBandwidth(text: string): number {
+  const amount = text.replace(PER_SECOND, "").replace(/Bps$/, "B").replace(/bps$/, "bit");
+  if (/[^i]b$/.test(amount)) return Number.NaN;
+  const size = amount.replace(/bits?$/i, "B");
+  const rate = Math.floor(parseSize(size) / (size === amount ? 1 : 8));
+  return rate >= MIN_BANDWIDTH ? rate : Number.NaN;
+}

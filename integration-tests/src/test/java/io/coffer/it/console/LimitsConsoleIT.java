@@ -6,26 +6,29 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import io.coffer.common.suite.Suite;
+import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.core.sync.RequestBody;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Quotas in the console, as an operator and an account see them. */
+/** Quotas and rate limits in the console, as an operator, a tenant's administrator and an account see them. */
 @ExtendWith(StoreExtension.class)
 @Tag(Suite.CONSOLE)
 @Tag(Suite.CI)
-final class QuotasConsoleIT {
+final class LimitsConsoleIT {
     @AutoClose
     static final Chromium CHROMIUM = new Chromium();
 
     private final Store store;
 
-    QuotasConsoleIT(Store store) {
+    LimitsConsoleIT(Store store) {
         this.store = store;
     }
 
@@ -76,16 +79,97 @@ final class QuotasConsoleIT {
     @Test
     void anOperatorLimitsATenantAndRemovesTheQuota() {
         String tenant = store.freshName();
-        store.admin("POST", "/v1/tenants")
-                .header("Content-Type", "application/json")
-                .body("{\"name\":\"" + tenant + "\"}")
-                .send();
+        admin("POST", "tenants", "{'name':'%s'}", tenant);
         try (Console operator = CHROMIUM.signedIn(store).go("/tenants/tenant?name=" + tenant)) {
             limitsBuckets(operator);
             operator.button("Remove the quota").click();
             submit(operator, "Remove");
             assertThat(card(operator)).containsText("This tenant has no quota.");
         }
+    }
+
+    @Test
+    void aTenantsAdministratorLimitsRatesBelowTheLimitOfAnOperator() {
+        String tenant = store.freshName();
+        String account = store.freshName();
+        admin("POST", "tenants", "{'name':'%s'}", tenant);
+        admin("POST", "accounts", "{'name':'%s','tenant':'%s'}", account, tenant);
+        admin("POST", "accounts/" + account + "/users", "{'name':'tom'}");
+        admin("PUT", "accounts/" + account + "/users/tom/operator", "{'role':'TENANT_ADMIN'}");
+        admin("PUT", "tenants/" + tenant + "/quota", "{'buckets':5}");
+        JsonNode key = admin("POST", "keys", "{'account':'%s','user':'tom'}", account);
+        try (Console operator = CHROMIUM.signedIn(store);
+                Console tom = CHROMIUM.open(store.adminEndpoint())
+                        .signIn(
+                                key.get("accessKey").asString(),
+                                key.get("secretKey").asString())) {
+            limitsRate(operator.go("/tenants/tenant?name=" + tenant), "Download rate", "50 MiB", "50 MiB/s");
+            limitsRate(tom.go("/people/account?account=" + account), "Listings", "20", "20/s");
+            limitsUser(tom, account);
+
+            tom.link("Rate limits").click();
+            assertThat(tom.row(tenant)).containsText("50 MiB/s");
+            assertThat(tom.button("Actions for " + tenant)).hasCount(0);
+            tom.assertAccessible();
+            tom.choose(account + "/tom", "Remove");
+            submit(tom, "Remove");
+            assertThat(tom.row(account + "/tom")).hasCount(0);
+
+            tom.link("Quotas").click();
+            assertThat(tom.row(tenant)).containsText("0 of 5");
+        }
+    }
+
+    private void limitsUser(Console tom, String account) {
+        tom.go("/people/user?name=tom&account=" + account);
+        assertThat(rateCard(tom)).containsText("This user has no rate limit");
+        tom.button("Edit the rate limit").click();
+        tom.field("Upload rate").fill("100 Mb/s");
+        tom.field("Reads").fill("500/s");
+        assertThat(tom.text("Mbit/s for bits")).isVisible();
+        assertThat(tom.button("Save")).isDisabled();
+        tom.field("Upload rate").fill("100 Mbit/s");
+        assertThat(tom.page().getByRole(AriaRole.DIALOG))
+                .containsText("rate-limit set --account " + account + " --user tom --reads 500/s --bytes-in 12.5MB/s");
+        tom.assertAccessible();
+        submit(tom, "Save");
+        assertThat(rateCard(tom)).containsText("11.9 MiB/s");
+        tom.assertAccessible();
+    }
+
+    @Test
+    void aFormKeepsTheLimitThatSomebodyElseHasChangedMeanwhile() {
+        String bucket = store.newBucket();
+        admin("PUT", "buckets/" + bucket + "/rate-limit", "{'writes':30,'lists':40}");
+        try (Console operator = CHROMIUM.signedIn(store).go("/buckets/" + bucket + "/settings")) {
+            operator.button("Edit the rate limit").click();
+            assertThat(operator.field("Writes")).hasValue("30/s");
+            admin("PATCH", "buckets/" + bucket + "/rate-limit", "{'writes':77}");
+            operator.field("Listings").clear();
+            submit(operator, "Save");
+
+            assertThat(rateCard(operator)).containsText("of 77/s");
+            assertThat(rateCard(operator)).not().containsText("Listings");
+        }
+    }
+
+    private static void limitsRate(Console console, String field, String typed, String shown) {
+        console.button("Edit the rate limit").click();
+        console.field(field).fill(typed);
+        submit(console, "Save");
+        assertThat(rateCard(console)).containsText(shown);
+    }
+
+    private static Locator rateCard(Console console) {
+        return console.find(AriaRole.REGION, "Rate limit");
+    }
+
+    private JsonNode admin(String method, String path, String body, Object... values) {
+        RawResponse answer = store.admin(method, "/v1/" + path)
+                .body(body.formatted(values).replace('\'', '"'))
+                .send();
+        Assertions.assertThat(answer.status()).as(answer.text()).isLessThan(300);
+        return JsonMapper.shared().readTree(answer.text());
     }
 
     private static void limitsItsBucket(Console owner, String bucket) {
@@ -97,7 +181,7 @@ final class QuotasConsoleIT {
         owner.field("Size").fill("1,5 kib");
         assertThat(owner.button("Save")).isEnabled();
         assertThat(owner.page().getByRole(AriaRole.DIALOG))
-                .containsText("quota set --bucket " + bucket + " --bytes 1.5KiB --objects none --soft-percent 50");
+                .containsText("quota set --bucket " + bucket + " --bytes 1.5KiB --soft-percent 50");
         owner.assertAccessible();
         submit(owner, "Save");
         assertThat(card(owner)).containsText("1 KiB of 1.5 KiB");

@@ -1,0 +1,38 @@
+import { admin, answer } from "../api/admin";
+import { bytes, count } from "../language/format";
+import { State } from "../ui/values";
+import { exactSize, parseCount, parsePercent, parseSize } from "./amounts";
+import { type Family, QUOTA_ROUTES } from "./family";
+import { t } from "./texts";
+
+const size = { parse: parseSize, write: exactSize, format: bytes, error: t.errors.size };
+const number = { parse: parseCount, write: String, format: count, error: t.errors.count };
+
+export const QUOTA: Family = {
+  command: "quota",
+  texts: t.quota,
+  routes: QUOTA_ROUTES,
+  list: (after, signal) => answer(admin.GET("/v1/quotas", { params: { query: { after } }, signal })),
+  meters: [
+    { name: "bytes", used: "usedBytes", option: "--bytes", ...size },
+    { name: "objects", used: "usedObjects", option: "--objects", ...number },
+    { name: "buckets", used: "usedBuckets", option: "--buckets", width: 110, ...number },
+  ],
+  options: [
+    {
+      name: "softPercent",
+      option: "--soft-percent",
+      parse: parsePercent,
+      write: (value) => (value ? `${value}` : ""),
+      error: t.errors.percent,
+    },
+  ],
+  state: ({ state }) => {
+    if (state === "FULL") return <State tone="bad">{t.full}</State>;
+    return state === "WARNING" ? (
+      <State tone="warning">{t.nearlyFull}</State>
+    ) : (
+      <State tone="good">{t.withinLimits}</State>
+    );
+  },
+};

@@ -1,0 +1,36 @@
+import { admin, answer } from "../api/admin";
+import { bytes, decimal } from "../language/format";
+import { exactSize, parseBandwidth, parseRequestRate } from "./amounts";
+import { type Family, RATE_ROUTES } from "./family";
+import { t } from "./texts";
+
+const requests = {
+  parse: parseRequestRate,
+  write: (value: number) => `${value}/s`,
+  format: (value: number) => `${decimal(value)}/s`,
+  error: t.errors.requestRate,
+};
+
+const bandwidth = {
+  parse: parseBandwidth,
+  write: (value: number) => `${exactSize(value)}/s`,
+  format: (value: number) => `${bytes(value)}/s`,
+  error: t.errors.bandwidth,
+  width: 180,
+};
+
+export const RATE_LIMIT: Family = {
+  command: "rate-limit",
+  texts: t.rate,
+  routes: RATE_ROUTES,
+  list: (after, signal) => answer(admin.GET("/v1/rate-limits", { params: { query: { after } }, signal })),
+  meters: [
+    { name: "reads", used: "usedReads", option: "--reads", ...requests },
+    { name: "writes", used: "usedWrites", option: "--writes", ...requests },
+    { name: "lists", used: "usedLists", option: "--lists", ...requests },
+    { name: "bytesIn", used: "usedBytesIn", option: "--bytes-in", ...bandwidth },
+    { name: "bytesOut", used: "usedBytesOut", option: "--bytes-out", ...bandwidth },
+  ],
+  options: [],
+  refreshMillis: 5000,
+};
