@@ -6,7 +6,6 @@ import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.access.auth.Authorizer;
 import io.coffer.gateway.access.auth.PublicAccess;
 import io.coffer.gateway.access.identity.KeyUses;
-import io.coffer.gateway.access.meter.Meter;
 import io.coffer.gateway.access.meter.Metering;
 import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.request.RequestObserver;
@@ -82,7 +81,7 @@ final class ApiLayer {
         };
         ids = new RequestIds(parts.clock(), parts.random());
         metering = new Metering(
-                (_, _) -> Meter.NONE, features.rateShares, access.overload, store.buckets::tenantOf, Metering.PATIENCE);
+                features.usage, features.rateShares, access.overload, store.buckets::tenantOf, Metering.PATIENCE);
         s3 = s3();
         serving = serving();
         DeliveryHost delivery = delivery();

@@ -24,6 +24,9 @@ public record UsageTotals(Traffic traffic, List<PolicyStorage> storage) {
     }
 
     public UsageTotals plus(UsageTotals other) {
+        if (other.storage.isEmpty()) {
+            return new UsageTotals(traffic.plus(other.traffic), storage);
+        }
         Map<String, PolicyStorage> sums = new TreeMap<>();
         storage.forEach(part -> sums.put(part.policy(), part));
         other.storage.forEach(part -> sums.merge(part.policy(), part, PolicyStorage::plus));

@@ -19,6 +19,7 @@ import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +80,7 @@ public final class StorageSampler {
         List<BucketSize> changed = actual.entrySet().stream()
                 .filter(size -> !size.getValue().equals(recorded.get(size.getKey())))
                 .map(size -> new BucketSize(size.getKey(), size.getValue()))
+                .sorted(Comparator.comparing(BucketSize::bucket))
                 .toList();
         for (int i = 0; i < changed.size(); i += UsageCommand.BATCH) {
             metadata.submit(new UsageCommand.RecordSizes(

@@ -116,8 +116,10 @@ public final class TrafficRecorder implements Meter.Source, Measured {
                 return;
             }
             // Oldest first, because an addition to an earlier hour changes the rows of all later ones.
+            // The buckets of one account share the rows of their ancestors.
             List<Slot> slots = new ArrayList<>(counts.keySet());
-            slots.sort(Comparator.comparingInt(Slot::hour));
+            slots.sort(Comparator.comparingInt(Slot::hour)
+                    .thenComparing(slot -> slot.account().value()));
             for (int i = 0; i < slots.size(); i += UsageCommand.BATCH) {
                 batch = slots.subList(i, Math.min(slots.size(), i + UsageCommand.BATCH)).stream()
                         .map(this::take)

@@ -131,6 +131,10 @@ final class UsageRows {
                 .array();
     }
 
+    static int hourOf(byte[] totals) {
+        return Integer.MAX_VALUE - ByteBuffer.wrap(totals).getInt(1 + Long.BYTES);
+    }
+
     static byte[] size(long bucket) {
         return numbered(SIZE_LETTER, bucket, 0).array();
     }
