@@ -38,6 +38,18 @@ export interface Page<T> {
   next: string | null;
 }
 
+/** Fetches every page of a list. */
+export async function allItems<T>(fetchPage: (after: string | undefined) => Promise<Page<T>>): Promise<T[]> {
+  const items: T[] = [];
+  let after: string | undefined;
+  do {
+    const page = await fetchPage(after);
+    items.push(...page.items);
+    after = page.next ?? undefined;
+  } while (after);
+  return items;
+}
+
 /**
  * The rows of a paginated list. A page may be empty without being the last.
  * A list of more than `maxReloadedPages` is `frozen`: changes no longer reload it.

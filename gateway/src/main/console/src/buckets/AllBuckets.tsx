@@ -13,6 +13,7 @@ import { useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
+import { address } from "../ui/useParameter";
 import { Name } from "../ui/values";
 import DeleteBucket from "./DeleteBucket";
 import { t } from "./texts";
@@ -35,10 +36,19 @@ export default function AllBuckets({ prefix }: { prefix: string }) {
     ) : (
       <Name>{bucket}</Name>
     );
+  const size = (row: Usage) => (
+    <Anchor
+      component={Link}
+      to={address("/usage", { account: row.owner, bucket: row.bucket })}
+      title={common.usageReport}
+    >
+      {bytes(row.bytes)}
+    </Anchor>
+  );
   const columns: Column<Usage>[] = [
     { title: common.name, cell: name },
     { title: t.owner, cell: (row) => <Name>{row.owner || row.ownerId}</Name> },
-    { title: t.size, width: 100, alignRight: true, cell: (row) => bytes(row.bytes) },
+    { title: t.size, width: 100, alignRight: true, cell: size },
     { title: t.objects, width: 120, alignRight: true, wideOnly: true, cell: (row) => count(row.objects) },
     { title: t.versions, width: 120, alignRight: true, wideOnly: true, cell: (row) => count(row.versions) },
     { title: t.protection, width: 120, wideOnly: true, cell: (row) => row.protection },

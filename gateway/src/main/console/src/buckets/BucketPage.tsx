@@ -2,7 +2,9 @@ import { Anchor, Group, Skeleton } from "@mantine/core";
 import { lazy, Suspense } from "react";
 import { Link, Navigate, Route, Routes } from "react-router";
 import { useAdmin } from "../api/admin";
+import { useSession } from "../session/useSession";
 import { Page } from "../ui/Page";
+import { common } from "../ui/texts";
 import { useParameter } from "../ui/useParameter";
 import { Name } from "../ui/values";
 import { t } from "./texts";
@@ -10,11 +12,13 @@ import { useBucket } from "./useBucket";
 import { type Bucket, bucketAddress } from "./useBuckets";
 
 const Explorer = lazy(() => import("../explorer"));
+const BucketUsage = lazy(() => import("../usage/BucketUsage"));
 const Sharing = lazy(() => import("../sharing"));
 const BucketSettings = lazy(() => import("../bucket-settings"));
 
 export function BucketPage() {
   const name = useBucket();
+  const { may } = useSession();
   const query = { prefix: name, limit: 1, usage: true };
   const bucket = useAdmin("get", "/v1/own-buckets", { params: { query } }).data?.items.find(
     (item) => item.name === name,
@@ -23,6 +27,7 @@ export function BucketPage() {
   const tabs = [
     { title: t.files, to: at },
     { title: t.links, to: `${at}/links` },
+    ...(bucket && may("GetUsageSeries") ? [{ title: common.usageReport, to: `${at}/usage` }] : []),
     { title: t.settings, to: `${at}/settings` },
   ];
   return (
@@ -31,6 +36,7 @@ export function BucketPage() {
         <Routes>
           <Route index element={<Files name={name} prefixes={bucket?.prefixes ?? []} />} />
           <Route path="links" element={<Sharing />} />
+          <Route path="usage" element={<BucketUsage />} />
           <Route path="settings" element={<BucketSettings />} />
         </Routes>
       </Suspense>

@@ -7,6 +7,7 @@ import { shell } from "../ui/Command";
 import { FormDialog, useDialog } from "../ui/Dialog";
 import { Failure } from "../ui/Failure";
 import { Section } from "../ui/Page";
+import { saveFile } from "../ui/saveFile";
 import { LIVE } from "./inventory";
 import { Action } from "./parts";
 import { t } from "./texts";
@@ -20,11 +21,7 @@ async function saveObjects() {
     for (const object of page.objects) lines.push(`${JSON.stringify({ object })}\n`);
     after = page.next;
   } while (after);
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(new Blob(lines, { type: "application/jsonl" }));
-  link.download = "lost-objects.jsonl";
-  link.click();
-  URL.revokeObjectURL(link.href);
+  saveFile("lost-objects.jsonl", new Blob(lines, { type: "application/jsonl" }));
 }
 
 /** The volumes that are beyond repair, which an operator can give up after listing their objects. */

@@ -6,12 +6,13 @@ import { type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { locale } from "../language/catalogue";
 import { AsCommand, shell } from "../ui/Command";
+import { Chart, type Timeline } from "../ui/chart/Chart";
+import { shown } from "../ui/chart/figure";
 import { type Column, DataTable } from "../ui/DataTable";
 import { Empty } from "../ui/Empty";
 import { Loaded } from "../ui/Loaded";
 import { useParameter } from "../ui/useParameter";
-import { Chart, type Timeline } from "./Chart";
-import { FIGURES, type Point, shown } from "./figures";
+import { FIGURES, type Point } from "./figures";
 import { t } from "./texts";
 
 const HOUR = { last: "1h", step: "1min", label: t.ranges.hour };
@@ -44,7 +45,7 @@ const COLUMNS: Column<Point>[] = [
 ];
 
 /** Gives every interval of the range a place, so that those without a point are drawn as gaps. */
-function timelineOf({ from, to, stepSeconds, points }: Schema["HistoryRange"]): Timeline {
+function timelineOf({ from, to, stepSeconds, points }: Schema["HistoryRange"]): Timeline<Point> {
   const first = Date.parse(from) / 1000;
   const length = Math.floor((Date.parse(to) / 1000 - first) / stepSeconds) + 1;
   const seconds = Array.from({ length }, (_, index) => first + index * stepSeconds);

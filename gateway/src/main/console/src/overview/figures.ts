@@ -1,33 +1,10 @@
 import type { Schema } from "../api/admin";
-import { locale } from "../language/catalogue";
 import { bytes, count } from "../language/format";
+import { ACCENT, type Figure, GREY, RED, significant } from "../ui/chart/figure";
 import { t } from "./texts";
 
 export type Point = Schema["HistoryPoint"];
 
-export interface Line {
-  label: string;
-  /** A CSS variable. */
-  color: string;
-  value: (point: Point) => number | null;
-}
-
-/** A chart of the history, and its columns in the table. */
-export interface Figure {
-  title: string;
-  format: (value: number) => string;
-  /** A shorter format for its axis. */
-  axisFormat?: (value: number) => string;
-  /** The kind of numbers on its axis. */
-  steps: "binary" | "whole" | "fractional";
-  lines: Line[];
-}
-
-const ACCENT = "--mantine-color-anchor";
-const GREY = "--mantine-color-dimmed";
-const RED = "--mantine-color-red-text";
-
-const significant = new Intl.NumberFormat(locale, { maximumSignificantDigits: 3, notation: "compact" });
 const perSecond = (value: number) => `${significant.format(value)}/s`;
 const millis = (value: number) =>
   value < 1000 ? `${significant.format(value)}\u00a0ms` : `${significant.format(value / 1000)}\u00a0s`;
@@ -36,7 +13,7 @@ function rate(sum: "requests" | "clientErrors" | "serverErrors" | "receivedBytes
   return (point: Point) => point[sum] / point.seconds;
 }
 
-export const FIGURES: Figure[] = [
+export const FIGURES: Figure<Point>[] = [
   {
     title: t.requests,
     format: perSecond,
@@ -87,8 +64,3 @@ export const FIGURES: Figure[] = [
     lines: [{ label: "", color: ACCENT, value: (point) => point.objects }],
   },
 ];
-
-export function shown({ format }: Figure, line: Line, point: Point | undefined): string {
-  const value = point && line.value(point);
-  return typeof value === "number" ? format(value) : "–";
-}

@@ -2,6 +2,7 @@ import {
   Activity,
   Archive,
   Building2,
+  ChartLine,
   ChartPie,
   Database,
   Gauge,
@@ -42,6 +43,13 @@ const groups: SectionGroup[] = [
     sections: [
       { path: "/buckets", title: t.buckets, icon: Database, page: Buckets },
       { path: "/keys", title: t.myKeys, icon: KeyRound, page: lazy(() => import("../keys")) },
+      {
+        path: "/usage",
+        title: t.usage,
+        icon: ChartLine,
+        needs: "GetUsageReport",
+        page: lazy(() => import("../usage")),
+      },
     ],
   },
   {

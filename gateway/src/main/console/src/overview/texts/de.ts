@@ -94,7 +94,6 @@ export const de: typeof en = {
   time: "Zeit",
   noHistory: "Es gibt noch keinen Verlauf",
   noHistoryText: "Anfragen und Kapazität werden am Ende jeder Minute erfasst.",
-  summary: (name, latest, peak) => `${name}: zuletzt ${latest}, Höchstwert ${peak}.`,
   requests: "Anfragen",
   transfer: "Übertragung",
   received: "Ein",

@@ -92,7 +92,6 @@ export const en = {
   time: "Time",
   noHistory: "There is no history yet",
   noHistoryText: "Requests and capacity are recorded at the end of each minute.",
-  summary: (name: string, latest: string, peak: string) => `${name}: latest ${latest}, peak ${peak}.`,
   requests: "Requests",
   transfer: "Transfer",
   received: "In",

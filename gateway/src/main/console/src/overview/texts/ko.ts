@@ -87,7 +87,6 @@ export const ko: typeof en = {
   time: "시각",
   noHistory: "아직 기록이 없습니다",
   noHistoryText: "요청과 용량은 매분이 끝날 때 기록됩니다.",
-  summary: (name, latest, peak) => `${name}: 최근 ${latest}, 최고 ${peak}.`,
   requests: "요청",
   transfer: "전송량",
   received: "수신",

@@ -1,9 +1,14 @@
+import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import { Link } from "react-router";
 import { admin, answer, type Schema } from "../../api/admin";
+import { allItems } from "../../api/queries";
 import { bytes, count } from "../../language/format";
 import { type Column, DataTable } from "../../ui/DataTable";
 import { Loaded } from "../../ui/Loaded";
 import { Section } from "../../ui/Page";
+import { common } from "../../ui/texts";
+import { address } from "../../ui/useParameter";
 import { Name } from "../../ui/values";
 import { Hint, known } from "../parts";
 import { t } from "../texts";
@@ -14,13 +19,9 @@ type Owner = { account: string } | { tenant: string };
 const LARGEST = 5;
 
 async function allBuckets(of: Owner, signal: AbortSignal): Promise<Bucket[]> {
-  const buckets: Bucket[] = [];
-  let after: string | undefined;
-  do {
-    const page = await answer(admin.GET("/v1/usage", { params: { query: { ...of, after } }, signal }));
-    buckets.push(...page.items);
-    after = page.next ?? undefined;
-  } while (after);
+  const buckets = await allItems((after) =>
+    answer(admin.GET("/v1/usage", { params: { query: { ...of, after } }, signal })),
+  );
   return buckets.sort((a, b) => b.bytes - a.bytes);
 }
 
@@ -32,6 +33,11 @@ export function Usage({ of }: { of: Owner }) {
   return (
     <Section
       title={t.usage}
+      actions={
+        <Button component={Link} to={address("/usage", of)} size="xs" variant="default">
+          {common.usageReport}
+        </Button>
+      }
       description={query.data?.length ? t.usageTotal(bytes(total("bytes")), total("objects"), query.data.length) : ""}
     >
       <Loaded query={query} height={60}>

@@ -3,6 +3,7 @@ import type { en } from "./en";
 export const de: typeof en = {
   storage: "Speicher",
   buckets: "Buckets",
+  usage: "Nutzung",
   myKeys: "Meine Schlüssel",
   administration: "Verwaltung",
   people: "Personen",

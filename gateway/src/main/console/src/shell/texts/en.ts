@@ -1,6 +1,7 @@
 export const en = {
   storage: "Storage",
   buckets: "Buckets",
+  usage: "Usage",
   myKeys: "My keys",
   administration: "Administration",
   people: "People",

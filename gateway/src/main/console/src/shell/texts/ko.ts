@@ -3,6 +3,7 @@ import type { en } from "./en";
 export const ko: typeof en = {
   storage: "스토리지",
   buckets: "버킷",
+  usage: "사용량",
   myKeys: "내 키",
   administration: "관리",
   people: "사용자 관리",

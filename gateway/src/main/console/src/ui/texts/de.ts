@@ -19,6 +19,8 @@ export const de: typeof en = {
   asCommand: "Als Befehl",
   typeToConfirm: (name) => `Geben Sie zur Bestätigung „${name}“ ein`,
   moreOnScrolling: (shown) => `${count(shown)} angezeigt. Weitere werden beim Scrollen geladen.`,
+  chartSummary: (name, latest, peak) => `${name}: zuletzt ${latest}, Höchstwert ${peak}.`,
+  usageReport: "Nutzungsbericht",
   failed: "Die Anfrage ist fehlgeschlagen",
   refused: "Die Anfrage wurde abgelehnt",
   unreachable: "Der Server ist nicht erreichbar. Prüfen Sie die Verbindung.",

@@ -18,6 +18,8 @@ export const en = {
   asCommand: "As a command",
   typeToConfirm: (name: string) => `Type “${name}” to confirm`,
   moreOnScrolling: (shown: number) => `${count(shown)} shown. More load as you scroll.`,
+  chartSummary: (name: string, latest: string, peak: string) => `${name}: latest ${latest}, peak ${peak}.`,
+  usageReport: "Usage report",
   failed: "The request failed",
   refused: "The request was refused",
   unreachable: "The server cannot be reached. Check the connection.",

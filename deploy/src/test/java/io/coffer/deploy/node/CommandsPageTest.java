@@ -17,6 +17,7 @@ import picocli.CommandLine.Model.ArgGroupSpec;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ScopeType;
 
 /** Generates the reference of the command line from its help texts. */
 final class CommandsPageTest {
@@ -55,7 +56,12 @@ final class CommandsPageTest {
                         .filter(command -> command.parent().equals(section) && !hasSection(command))
                         .toList();
                 List<String> shared = sharedArguments(entries);
-                String lists = list("Options of all subcommands", details(section))
+                boolean runsAlone = section.options().stream()
+                        .anyMatch(option ->
+                                option.scopeType() == ScopeType.LOCAL && !option.usageHelp() && !option.versionHelp());
+                String lists = list(
+                                runsAlone ? "Options without a subcommand" : "Options of all subcommands",
+                                details(section))
                         + list("Arguments of several subcommands", shared);
                 page.append(lists.isEmpty() ? "" : lists + "Commands:\n\n");
                 entries.forEach(command -> page.append(entry(command, shared)));

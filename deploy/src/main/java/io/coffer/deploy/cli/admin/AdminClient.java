@@ -146,6 +146,17 @@ public final class AdminClient implements AutoCloseable {
         return answer(response.statusCode(), response.body());
     }
 
+    /** The answer of a route that exports a table. */
+    String csv(Map<String, ?> parameters, String... path) throws AdminFailure {
+        HttpResponse<byte[]> response =
+                send(signed("GET", path(path), query(parameters), ""), HttpResponse.BodyHandlers.ofByteArray());
+        if (!response.headers().firstValue("Content-Type").orElse("").startsWith("text/csv")) {
+            answer(response.statusCode(), response.body());
+            throw strange("an answer that isn't CSV");
+        }
+        return new String(response.body(), StandardCharsets.UTF_8);
+    }
+
     /** Streams the answer of a route that sends bytes into a file. */
     void download(Map<String, ?> parameters, SavedFile target, String... path) throws AdminFailure {
         HttpResponse<InputStream> response =

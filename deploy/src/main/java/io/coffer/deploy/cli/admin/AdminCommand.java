@@ -29,7 +29,6 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin}: what all its commands share. */
@@ -68,6 +67,8 @@ public final class AdminCommand implements Callable<Integer> {
             QuotaCommand.class,
             RateLimitCommand.class,
             ProtectionCommand.class,
+            UsageCommand.class,
+            PriceCommand.class,
             TokenCommand.class,
             VolumeCommand.class,
             RepairCommand.class,
@@ -240,31 +241,6 @@ public final class AdminCommand implements Callable<Integer> {
     int whoami() throws AdminFailure {
         try (AdminClient client = client()) {
             print(client.get("whoami"));
-        }
-        return 0;
-    }
-
-    @Command(
-            name = "usage",
-            description = "Show the usage of each bucket, and the total.",
-            mixinStandardHelpOptions = true)
-    int usage(
-            @Option(names = "--accounts", description = "Sum the usage by account.") boolean accounts,
-            @Option(
-                            names = "--sort",
-                            paramLabel = "COLUMN",
-                            defaultValue = "name",
-                            description = "name, size or objects; the largest first. Default: name")
-                    Usage.Order order)
-            throws AdminFailure {
-        try (AdminClient client = client()) {
-            ArrayNode buckets = client.list(Map.of(), "usage");
-            ArrayNode shown = order.sort(accounts ? Usage.byAccount(buckets) : buckets);
-            if (json) {
-                print(shown);
-            } else {
-                write(Table.of(Usage.withTotal(shown), accounts ? Usage.ACCOUNT_COLUMNS : Usage.BUCKET_COLUMNS));
-            }
         }
         return 0;
     }

@@ -1,6 +1,8 @@
 package io.coffer.deploy.cli.admin;
 
+import io.coffer.common.unit.Months;
 import io.coffer.gateway.api.admin.route.AdminRequest;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +13,7 @@ import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** What {@code coffer admin} can do something with: a command that has only commands, and asks for one of them. */
+/** What {@code coffer admin} can do something with: a command with subcommands, which by default asks for one of them. */
 abstract class Noun implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
@@ -22,7 +24,7 @@ abstract class Noun implements Callable<Integer> {
     private CommandSpec spec;
 
     @Override
-    public final Integer call() {
+    public Integer call() throws AdminFailure {
         throw misuse("Missing required command");
     }
 
@@ -77,6 +79,15 @@ abstract class Noun implements Callable<Integer> {
 
     final ParameterException misuse(String message) {
         return new ParameterException(spec.commandLine(), message);
+    }
+
+    /** A typed month in the form of the admin API. */
+    final String month(String typed) {
+        try {
+            return Months.parse(typed, InstantSource.system()).toString();
+        } catch (IllegalArgumentException e) {
+            throw misuse(String.valueOf(e.getMessage()));
+        }
     }
 
     static Map<String, String> flag(String name, boolean on) {

@@ -6,6 +6,7 @@ import io.coffer.gateway.api.admin.host.HostRoutes;
 import io.coffer.gateway.api.admin.identity.IdentityRoutes;
 import io.coffer.gateway.api.admin.inspect.InspectionRoutes;
 import io.coffer.gateway.api.admin.monitoring.MonitoringRoutes;
+import io.coffer.gateway.api.admin.price.PriceRoutes;
 import io.coffer.gateway.api.admin.profile.ProfileRoutes;
 import io.coffer.gateway.api.admin.quota.QuotaRoutes;
 import io.coffer.gateway.api.admin.quota.RateLimitRoutes;
@@ -17,6 +18,7 @@ import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.RouteTable;
 import io.coffer.gateway.api.admin.session.SessionRoutes;
 import io.coffer.gateway.api.admin.storage.StorageRoutes;
+import io.coffer.gateway.api.admin.usage.StatementRoutes;
 import io.coffer.gateway.api.admin.usage.UsageRoutes;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +42,8 @@ final class AdminRoutes {
         routes.addAll(InspectionRoutes.of(parts, reach));
         routes.addAll(ClusterRoutes.of(parts));
         routes.addAll(MonitoringRoutes.of(parts));
+        routes.addAll(PriceRoutes.of(parts));
+        routes.addAll(StatementRoutes.of(parts, reach));
         routes.addAll(DeliveryRoutes.of(parts, reach));
         routes.add(Route.route(
                         "GetOpenApi", "GET openapi.json", Access.UNSIGNED, "Returns the OpenAPI document of this API.")

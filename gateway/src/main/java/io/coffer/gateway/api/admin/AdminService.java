@@ -13,6 +13,7 @@ import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Csv;
 import io.coffer.gateway.api.admin.route.Download;
 import io.coffer.gateway.api.admin.route.Failure;
 import io.coffer.gateway.api.admin.route.Route;
@@ -231,6 +232,7 @@ public final class AdminService implements ExchangeHandler {
         Object document = request.route().operation().run(request);
         Answer answer = switch (document) {
             case null -> new Answer(204, "", ByteBuffer.allocate(0));
+            case Csv table -> new Answer(200, "text/csv; charset=utf-8", table.bytes());
             case Download download -> beginDownload(download, request.caller(), ticket);
             default -> Answer.json(200, document);
         };

@@ -142,6 +142,8 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FORT      GET usage?tenant=campus
             FORTALP   GET usage/report?tenant=campus&account=lab
             FORTALP   GET usage/series?tenant=campus&account=lab
+            FORTALP   GET usage/report.csv?tenant=campus&account=lab
+            FORTALP   GET usage/series.csv?tenant=campus&account=lab
             FT        DELETE buckets/lab-data?force=true
             FORTt     GET purges
             FORTAL    GET buckets/lab-data/delivery
@@ -242,6 +244,11 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FOR       GET certificates
             -*        GET branding
             F         PUT branding {}
+            FOR       GET prices
+            F         PUT prices/2030-01 {'currency':'EUR'}
+            F         DELETE prices/2030-01
+            FORT      GET statements?tenant=campus
+            FORT      GET statements.csv?tenant=campus
             FOR       GET volumes
             FOR       GET repair
             FOR       GET rebalance

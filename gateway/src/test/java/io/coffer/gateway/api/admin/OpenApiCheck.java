@@ -21,7 +21,7 @@ final class OpenApiCheck {
         JsonNode response =
                 status >= 400 ? document.at("/components/responses/Failure") : responses.path(Integer.toString(status));
         assertThat(response.isObject()).as("%s is documented", where).isTrue();
-        if (response.path("content").has("*/*")) {
+        if (response.path("content").has("*/*") || response.path("content").has("text/csv")) {
             return;
         }
         JsonNode schema = response.path("content").path("application/json").path("schema");

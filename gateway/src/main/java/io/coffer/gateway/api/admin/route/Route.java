@@ -50,6 +50,7 @@ public record Route(
         ONE_OR_NOTHING,
         /** The bytes of an object. */
         BYTES,
+        CSV,
         PAGE
     }
 
@@ -162,6 +163,10 @@ public record Route(
         /** The route changes nothing, but every call of it is audited. */
         public Route downloads(Operation<Download> operation) {
             return build(Shape.BYTES, Download.class, operation);
+        }
+
+        public Route exports(Operation<Csv> operation) {
+            return build(Shape.CSV, Csv.class, operation);
         }
 
         public <T> Route lists(Class<T> type, Operation<Page<T>> operation) {

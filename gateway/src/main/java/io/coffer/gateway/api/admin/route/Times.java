@@ -1,10 +1,13 @@
 package io.coffer.gateway.api.admin.route;
 
 import io.coffer.common.unit.Durations;
+import io.coffer.common.unit.Months;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.OffsetDateTime;
+import java.time.YearMonth;
 import java.util.Locale;
 import java.util.OptionalLong;
 
@@ -56,6 +59,15 @@ public final class Times {
             throw AdminException.invalid(
                     "'" + name
                             + "' must be a time such as 2030-01-31T12:00:00Z, a day such as 2030-01-31, or a duration such as 90d");
+        }
+    }
+
+    /** A month such as {@code 2030-01}. Empty stands for the current one. */
+    public static YearMonth month(String text, InstantSource clock) throws AdminException {
+        try {
+            return text.isEmpty() ? Months.current(clock) : Months.parse(text, clock);
+        } catch (IllegalArgumentException e) {
+            throw AdminException.invalid(String.valueOf(e.getMessage()));
         }
     }
 

@@ -14,6 +14,7 @@ import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.Csv;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Route;
@@ -25,6 +26,13 @@ import java.util.List;
 
 /** The routes that read recorded usage. */
 public final class UsageRoutes {
+    private static final Field BY = Field.text("by", "tenant, account or bucket. Default: bucket.");
+    private static final Field TOP =
+            Field.count("top", "Returns only this many of the highest rows, 1 to 1000, in one page.");
+    private static final Field ORDER =
+            Field.text("order", "The figure for top: stored, requests or traffic. Default: stored.");
+    private static final Field STEP = Field.text("step", "hour or day. Default: day.");
+
     private final UsageReports reports;
     private final UsageRequests requests;
 
@@ -41,38 +49,59 @@ public final class UsageRoutes {
                                 "GET usage/report",
                                 CALLERS,
                                 "Lists the usage of each tenant, account or bucket in a period.")
-                        .query(
-                                FROM,
-                                TO,
-                                Field.text("by", "tenant, account or bucket. Default: bucket."),
-                                TENANT,
-                                ACCOUNT,
-                                BUCKET,
-                                Field.count(
-                                        "top", "Returns only this many of the highest rows, 1 to 1000, in one page."),
-                                Field.text(
-                                        "order", "The figure for top: stored, requests or traffic. Default: stored."))
+                        .query(FROM, TO, BY, TENANT, ACCOUNT, BUCKET, TOP, ORDER)
                         .paged()
                         .lists(UsageRow.class, routes::report),
+                Route.route(
+                                "ExportUsageReport",
+                                "GET usage/report.csv",
+                                CALLERS,
+                                "Returns a whole usage report as CSV.")
+                        .query(FROM, TO, BY, TENANT, ACCOUNT, BUCKET, TOP, ORDER)
+                        .exports(routes::exportReport),
                 Route.route(
                                 "GetUsageSeries",
                                 "GET usage/series",
                                 CALLERS,
                                 "Lists the usage in each hour or day of a period.")
-                        .query(FROM, TO, Field.text("step", "hour or day. Default: day."), TENANT, ACCOUNT, BUCKET)
-                        .lists(UsageRow.class, routes::series));
+                        .query(FROM, TO, STEP, TENANT, ACCOUNT, BUCKET)
+                        .lists(UsageRow.class, routes::series),
+                Route.route("ExportUsageSeries", "GET usage/series.csv", CALLERS, "Returns a usage series as CSV.")
+                        .query(FROM, TO, STEP, TENANT, ACCOUNT, BUCKET)
+                        .exports(request ->
+                                UsageCsv.series(routes.series(request).items())));
     }
 
     private Page<UsageRow> report(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        return page(
+                request,
+                requests.filter(request),
+                requests.period(request),
+                request.parameter("after"),
+                request.limit());
+    }
+
+    private Csv exportReport(AdminRequest request) throws AdminException, RefusedException, RequestException {
         UsageFilter filter = requests.filter(request);
         UsagePeriod period = requests.period(request);
+        Csv table = UsageCsv.emptyReport();
+        for (String after = ""; after != null; ) {
+            Page<UsageRow> page = page(request, filter, period, after, AdminRequest.MAX_LIMIT);
+            UsageCsv.addToReport(table, period, page.items());
+            after = page.next();
+        }
+        return table;
+    }
+
+    private Page<UsageRow> page(AdminRequest request, UsageFilter filter, UsagePeriod period, String after, int limit)
+            throws AdminException, RefusedException, RequestException {
         UsageReports.By by = choice(request, "by", UsageReports.By.BUCKET);
         String top = request.parameter("top");
         if (top.isEmpty()) {
             if (!request.parameter("order").isEmpty()) {
                 throw AdminException.invalid("'order' needs 'top'");
             }
-            return Page.of(reports.report(period, filter, by, request.parameter("after"), request.limit()), row -> row);
+            return Page.of(reports.report(period, filter, by, after, limit), row -> row);
         }
         if (!top.matches("[1-9][0-9]{0,2}|1000")) {
             throw AdminException.invalid("'top' must be 1 to 1000");

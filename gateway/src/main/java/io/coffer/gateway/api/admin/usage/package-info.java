@@ -1,4 +1,4 @@
-/** The routes that report usage. */
+/** The routes for usage reports and monthly statements. */
 @NullMarked
 package io.coffer.gateway.api.admin.usage;
 

@@ -1,6 +1,6 @@
-import type UPlot from "uplot";
-import { locale } from "../language/catalogue";
-import type { Figure } from "./figures";
+import UPlot from "uplot";
+import { locale } from "../../language/catalogue";
+import type { Figure } from "./figure";
 
 export const PLOT_HEIGHT = 124;
 
@@ -18,10 +18,10 @@ function gridLines(steps: number[], max: number): number[] {
   return [0, step, 2 * step, 3 * step].filter((value) => value <= max);
 }
 
-function timeLabels(ticks: number[], step: number): string[] {
+function timeLabels(ticks: number[], step: number, timeZone?: string): string[] {
   const parts: Intl.DateTimeFormatOptions =
     step < DAY ? { timeStyle: "short" } : { month: "short", [step < 28 * DAY ? "day" : "year"]: "numeric" };
-  const format = new Intl.DateTimeFormat(locale, parts);
+  const format = new Intl.DateTimeFormat(locale, { ...parts, timeZone });
   return ticks.map((seconds) => format.format(seconds * 1000));
 }
 
@@ -33,11 +33,12 @@ function loneValues(plot: UPlot, series: number): number[] {
 }
 
 /** The look of a chart. A canvas knows no CSS variables, so their values are read when it is drawn. */
-export function plotOptions(
-  figure: Figure,
+export function plotOptions<Point>(
+  figure: Figure<Point>,
   width: number,
   scheme: "light" | "dark",
   onPoint: (index: number | undefined) => void,
+  timeZone?: string,
 ): UPlot.Options {
   const style = getComputedStyle(document.body);
   const color = (variable: string) => () => style.getPropertyValue(variable);
@@ -47,7 +48,8 @@ export function plotOptions(
   return {
     width,
     height: PLOT_HEIGHT,
-    padding: [12, 8, 0, 0],
+    padding: [12, 26, 0, 0],
+    ...(timeZone && { tzDate: (seconds: number) => UPlot.tzDate(new Date(seconds * 1000), timeZone) }),
     legend: { show: false },
     cursor: { y: false, drag: { x: false }, sync: { key: "history" }, points: { size: 6 } },
     hooks: { setCursor: [(plot) => onPoint(plot.cursor.idx ?? undefined)] },
@@ -59,7 +61,7 @@ export function plotOptions(
         gap: 6,
         space: 72,
         grid: { show: false },
-        values: (_, ticks, __, ___, step) => timeLabels(ticks, step),
+        values: (_, ticks, __, ___, step) => timeLabels(ticks, step, timeZone),
       },
       {
         ...axis,

@@ -1,34 +1,41 @@
 import "uplot/dist/uPlot.min.css";
+import "./chart.css";
 import { Group, Paper, Text, Title, useComputedColorScheme } from "@mantine/core";
 import { useElementSize, useMergedRef } from "@mantine/hooks";
 import { useEffect, useRef } from "react";
 import UPlot from "uplot";
-import { type Figure, type Point, shown } from "./figures";
+import { common } from "../texts";
+import { type Figure, shown } from "./figure";
 import { PLOT_HEIGHT, plotOptions } from "./plot";
-import { t } from "./texts";
 
 /** The start of each interval, and its point unless it is a gap. */
-export interface Timeline {
+export interface Timeline<Point> {
   seconds: number[];
   points: (Point | undefined)[];
+  /** The zone of the time axis, if it is not that of the browser. */
+  timeZone?: "UTC";
 }
 
-interface Props {
-  figure: Figure;
-  timeline: Timeline;
+interface Props<Point> {
+  figure: Figure<Point>;
+  timeline: Timeline<Point>;
   /** The interval under the pointer, which all charts share. Without one, the legend shows the latest values. */
   pointedAt: number | undefined;
   onPoint: (index: number | undefined) => void;
 }
 
-export function Chart({ figure, timeline, pointedAt, onPoint }: Props) {
+export function Chart<Point>({ figure, timeline, pointedAt, onPoint }: Props<Point>) {
   const { ref, width } = useElementSize<HTMLDivElement>();
   const canvas = useRef<HTMLDivElement>(null);
   const scheme = useComputedColorScheme();
   useEffect(() => {
     if (!canvas.current || width === 0) return;
     const values = figure.lines.map((line) => timeline.points.map((point) => (point ? line.value(point) : null)));
-    const plot = new UPlot(plotOptions(figure, width, scheme, onPoint), [timeline.seconds, ...values], canvas.current);
+    const plot = new UPlot(
+      plotOptions(figure, width, scheme, onPoint, timeline.timeZone),
+      [timeline.seconds, ...values],
+      canvas.current,
+    );
     return () => plot.destroy();
   }, [width, scheme, figure, timeline, onPoint]);
 
@@ -38,7 +45,7 @@ export function Chart({ figure, timeline, pointedAt, onPoint }: Props) {
     return {
       ...line,
       current: shown(figure, line, pointedAt === undefined ? known.at(-1) : timeline.points[pointedAt]),
-      summary: t.summary(
+      summary: common.chartSummary(
         `${figure.title} ${line.label}`.trim(),
         shown(figure, line, known.at(-1)),
         shown(figure, line, peak),

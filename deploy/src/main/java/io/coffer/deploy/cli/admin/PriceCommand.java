@@ -1,0 +1,173 @@
+package io.coffer.deploy.cli.admin;
+
+import io.coffer.common.cluster.PolicyNames;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** {@code coffer admin price}. */
+@Command(
+        name = "price",
+        description = "Price lists, from which monthly statements are computed.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
+final class PriceCommand extends Noun {
+    private static final String FORCE = "Accept that the statements of past months change.";
+
+    /** The fields of a price list. */
+    static final class PriceOptions {
+        @Option(
+                names = "--currency",
+                paramLabel = "CODE",
+                description = "A code of ISO 4217, such as EUR. The first list needs it.")
+        String currency = "";
+
+        @Option(
+                names = "--unit",
+                paramLabel = "UNIT",
+                description = "The unit of storage and traffic: GB, GiB, TB or TiB. The first list has GiB by default.")
+        String unit = "";
+
+        @Option(
+                names = "--storage",
+                paramLabel = "PRICE",
+                description = "The price of storing one unit for a month, such as 0.02.")
+        String storage = "";
+
+        @Option(
+                names = "--policy",
+                paramLabel = "NAME=PRICE",
+                description = "Another price of storage for a protection policy. The price 'default' removes it.")
+        Map<String, String> policies = new LinkedHashMap<>();
+
+        @Option(names = "--reads", paramLabel = "PRICE", description = "The price of 1000 reads.")
+        String reads = "";
+
+        @Option(names = "--writes", paramLabel = "PRICE", description = "The price of 1000 writes.")
+        String writes = "";
+
+        @Option(names = "--lists", paramLabel = "PRICE", description = "The price of 1000 listings.")
+        String lists = "";
+
+        @Option(names = "--deletes", paramLabel = "PRICE", description = "The price of 1000 deletions.")
+        String deletes = "";
+
+        @Option(names = "--bytes-in", paramLabel = "PRICE", description = "The price of one unit of incoming traffic.")
+        String bytesIn = "";
+
+        @Option(names = "--bytes-out", paramLabel = "PRICE", description = "The price of one unit of outgoing traffic.")
+        String bytesOut = "";
+
+        Map<String, Object> fields() {
+            return given(
+                    "currency",
+                    currency,
+                    "unit",
+                    unit,
+                    "storage",
+                    storage,
+                    "reads",
+                    reads,
+                    "writes",
+                    writes,
+                    "lists",
+                    lists,
+                    "deletes",
+                    deletes,
+                    "bytesIn",
+                    bytesIn,
+                    "bytesOut",
+                    bytesOut);
+        }
+    }
+
+    @Command(
+            name = "list",
+            description = "List the price lists. Each applies until the next one begins.",
+            mixinStandardHelpOptions = true)
+    int list() throws AdminFailure {
+        return list(
+                "prices",
+                List.of(
+                        "from",
+                        "currency",
+                        "unit",
+                        "storage",
+                        "reads",
+                        "writes",
+                        "lists",
+                        "deletes",
+                        "bytesIn",
+                        "bytesOut",
+                        "policies"));
+    }
+
+    @Command(
+            name = "set",
+            description = "Set prices from a month on, and keep the others that apply to it.",
+            mixinStandardHelpOptions = true)
+    int set(
+            @Option(
+                            names = "--from",
+                            paramLabel = "MONTH",
+                            defaultValue = "this",
+                            description = "The first month, such as 2030-01, 'this' or 'next'. Default: this")
+                    String from,
+            @Mixin PriceOptions options,
+            @Option(names = "--force", description = FORCE) boolean force)
+            throws AdminFailure {
+        Map<String, Object> list = options.fields();
+        if (list.isEmpty() && options.policies.isEmpty()) {
+            throw misuse("Give at least one price, such as --storage 0.02");
+        }
+        String month = month(from);
+        JsonNode before = applyingTo(month);
+        before.forEachEntry(list::putIfAbsent);
+        list.remove("from");
+        list.put("policies", changed(before.path("policies"), options.policies));
+        list.put("force", force);
+        return send("PUT", list, "prices", month);
+    }
+
+    private JsonNode applyingTo(String month) throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            return client.list(Map.of(), "prices")
+                    .valueStream()
+                    .filter(list -> list.path("from").asString().compareTo(month) <= 0)
+                    .reduce(JsonMapper.shared().missingNode(), (_, later) -> later);
+        }
+    }
+
+    private Map<String, String> changed(JsonNode before, Map<String, String> changes) {
+        Map<String, String> policies = new LinkedHashMap<>();
+        before.forEachEntry((policy, price) -> policies.put(policy, price.asString()));
+        try {
+            changes.forEach((policy, price) -> policies.put(PolicyNames.normalize(policy), price));
+        } catch (IllegalArgumentException e) {
+            throw misuse(String.valueOf(e.getMessage()));
+        }
+        policies.values().removeIf("default"::equalsIgnoreCase);
+        return policies;
+    }
+
+    @Command(
+            name = "delete",
+            description = "Remove a price list. The one before it then applies.",
+            mixinStandardHelpOptions = true)
+    int remove(
+            @Option(
+                            names = "--from",
+                            paramLabel = "MONTH",
+                            required = true,
+                            description = "The first month of the list.")
+                    String from,
+            @Option(names = "--force", description = FORCE) boolean force)
+            throws AdminFailure {
+        return delete(force, "prices", month(from));
+    }
+}

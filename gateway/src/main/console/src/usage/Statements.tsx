@@ -1,0 +1,65 @@
+import { Group, NativeSelect, Paper } from "@mantine/core";
+import { ReceiptText, Tags } from "lucide-react";
+import { isRefusal } from "../api/http";
+import { usePages } from "../api/queries";
+import { NameLink } from "../people/parts";
+import { AsCommand, shell } from "../ui/Command";
+import { type Column, DataTable } from "../ui/DataTable";
+import { Empty } from "../ui/Empty";
+import { common } from "../ui/texts";
+import { address } from "../ui/useParameter";
+import { State } from "../ui/values";
+import { money } from "./money";
+import { monthOptions } from "./months";
+import { customerOf, ExportStatements, type Statement, statementPages, useMonth } from "./statement";
+import { t } from "./texts";
+
+const pageOf = ({ month, tenant, accountId }: Statement) =>
+  address("/usage/statement", { month, tenant, account: accountId });
+
+const COLUMNS: Column<Statement>[] = [
+  { title: common.name, cell: (row) => <NameLink to={pageOf(row)}>{customerOf(row)}</NameLink> },
+  { title: t.kind, width: 140, wideOnly: true, cell: (row) => t.level[row.tenant ? "tenant" : "account"] },
+  {
+    title: t.state,
+    wideOnly: true,
+    width: 140,
+    cell: ({ provisional }) => (
+      <State tone={provisional ? "neutral" : "good"}>{provisional ? t.provisional : t.final}</State>
+    ),
+  },
+  { title: t.total, width: 130, alignRight: true, cell: (row) => money(row.total, row.currency) },
+];
+
+export function Statements() {
+  const [month, setMonth] = useMonth();
+  const rows = usePages(["statements", month], statementPages({ month }));
+  const unpriced = isRefusal(rows.error, "NoSuchPriceList");
+  return (
+    <>
+      <Group justify="space-between">
+        <NativeSelect
+          aria-label={t.month}
+          data={monthOptions(month)}
+          value={month}
+          onChange={(event) => setMonth(event.target.value)}
+        />
+        {!unpriced && <ExportStatements query={{ month }} />}
+      </Group>
+      {unpriced ? (
+        <Paper withBorder>
+          <Empty icon={Tags} title={t.noPricesForMonth} text={t.noPricesText} />
+        </Paper>
+      ) : (
+        <DataTable
+          label={t.statements}
+          rows={rows}
+          columns={COLUMNS}
+          rowKey={(row) => pageOf(row) + row.tenantId}
+          empty={<Empty icon={ReceiptText} title={t.noUsage} />}
+        />
+      )}
+      <AsCommand command={shell("coffer admin usage statement", "--month", month)} />
+    </>
+  );
+}

@@ -1,0 +1,26 @@
+import { locale } from "../language/catalogue";
+
+/** These formats take the server's decimal strings as they are, so no digit is lost or rounded. */
+function exactly(value: string, options: Intl.NumberFormatOptions): string {
+  return new Intl.NumberFormat(locale, { ...options, maximumFractionDigits: 12 }).format(value as `${number}`);
+}
+
+export const money = (value: string, currency: string) => exactly(value, { style: "currency", currency });
+
+export const quantity = (value: string) => exactly(value, {});
+
+const DECIMAL_MARK = quantity("0.5").includes(",") ? "," : ".";
+
+/** A price as it stands in a form. */
+export const editablePrice = (price: string) => price.replace(".", DECIMAL_MARK);
+
+/**
+ * A typed price as the server takes it, or undefined if it is none.
+ * The decimal mark of another language is accepted too, unless it could separate thousands.
+ */
+export function parsePrice(typed: string): string | undefined {
+  const text = typed.trim();
+  const ambiguous = /^[1-9]\d{0,2}[.,]\d{3}$/.test(text) && !text.includes(DECIMAL_MARK);
+  const valid = /^(\d{0,12}[.,])?\d{1,12}$/.test(text) && !ambiguous;
+  return valid ? text.replace(",", ".") : undefined;
+}

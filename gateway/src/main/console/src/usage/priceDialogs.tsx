@@ -1,0 +1,140 @@
+import { Checkbox, NativeSelect, SimpleGrid, Text, TextInput } from "@mantine/core";
+import { useState } from "react";
+import { admin, type Schema, useAdmin } from "../api/admin";
+import { shell } from "../ui/Command";
+import { FormDialog } from "../ui/Dialog";
+import { common } from "../ui/texts";
+import { ITEMS, type Item, itemName, REQUESTS, TRAFFIC, unitOf } from "./items";
+import { editablePrice, parsePrice } from "./money";
+import { monthName, monthOptions, thisMonth } from "./months";
+import { t } from "./texts";
+
+export type PriceList = Schema["ListedPrices"];
+
+interface Props {
+  month: string;
+  onClose: () => void;
+}
+
+/** A change that reaches a past month needs consent, which is given for one month. */
+function useConsent(month: string) {
+  const [givenFor, setGivenFor] = useState("");
+  const needed = month < thisMonth();
+  const force = givenFor === month;
+  const box = needed && (
+    <Checkbox label={t.changePast} checked={force} onChange={() => setGivenFor(force ? "" : month)} />
+  );
+  return { force, missing: needed && !force, box };
+}
+
+const isInvalid = (typed: string) => typed.trim() !== "" && !parsePrice(typed);
+
+/** The typed prices of items or of policies. */
+function useTypedPrices(initial: [name: string, price: string][]) {
+  const [typed, setTyped] = useState(new Map(initial.map(([name, price]) => [name, editablePrice(price)])));
+  const price = (name: string) => parsePrice(typed.get(name) ?? "");
+  return {
+    price,
+    invalid: [...typed.values()].some(isInvalid),
+    given: Object.fromEntries([...typed.keys()].filter(price).map((name) => [name, String(price(name))])),
+    field: (name: string, label: string, unit: string, placeholder: string) => (
+      <TextInput
+        key={name}
+        label={label}
+        description={t.per(unit)}
+        placeholder={placeholder}
+        inputMode="decimal"
+        value={typed.get(name) ?? ""}
+        error={isInvalid(typed.get(name) ?? "") && t.badPrice}
+        onChange={(event) => setTyped(new Map(typed).set(name, event.target.value))}
+      />
+    ),
+  };
+}
+
+const optionOf = (item: Item) => `--${item.replace(/[A-Z]/, "-$&").toLowerCase()}`;
+
+export function EditPrices({ month: proposed, base, onClose }: Props & { base: PriceList | undefined }) {
+  const [month, setMonth] = useState(proposed);
+  const [currency, setCurrency] = useState(base?.currency ?? "");
+  const [unit, setUnit] = useState(base?.unit ?? "GiB");
+  const items = useTypedPrices(ITEMS.map((item) => [item, base && Number(base[item]) ? base[item] : ""]));
+  const policies = useTypedPrices(Object.entries(base?.policies ?? {}));
+  const existing = useAdmin("get", "/v1/protection/policies").data?.items.map((policy) => policy.name) ?? [];
+  const names = [...new Set([...existing, ...Object.keys(base?.policies ?? {})])].sort();
+  const { force, missing, box } = useConsent(month);
+  const body = { ...items.given, currency, unit, policies: policies.given, force };
+  const field = (item: Item) => items.field(item, itemName(item), unitOf(item, unit), t.free);
+  return (
+    <FormDialog
+      title={t.priceList}
+      size="lg"
+      submit={common.save}
+      onClose={onClose}
+      disabled={missing || items.invalid || policies.invalid}
+      onSubmit={() => admin.PUT("/v1/prices/{month}", { params: { path: { month } }, body })}
+      command={shell(
+        "coffer admin price set",
+        ["--from", month, currency && ["--currency", currency], "--unit", unit],
+        ITEMS.map((item) => [optionOf(item), items.price(item) ?? "0"]),
+        names.map((name) => ["--policy", `${name}=${policies.price(name) ?? "default"}`]),
+        force && "--force",
+      )}
+    >
+      <SimpleGrid cols={{ base: 1, xs: 3 }}>
+        <NativeSelect
+          label={t.firstMonth}
+          data={monthOptions(month, 12)}
+          value={month}
+          onChange={(event) => setMonth(event.target.value)}
+          disabled={proposed === base?.from}
+        />
+        <TextInput
+          label={t.currency}
+          data-autofocus
+          placeholder="EUR, USD, KRW …"
+          required
+          value={currency}
+          onChange={(event) => setCurrency(event.target.value)}
+        />
+        <NativeSelect
+          label={t.unit}
+          data={["GB", "GiB", "TB", "TiB"]}
+          value={unit}
+          onChange={(event) => setUnit(event.target.value)}
+        />
+      </SimpleGrid>
+      <SimpleGrid cols={2}>
+        {field("storage")}
+        {names.map((name) =>
+          policies.field(
+            name,
+            itemName("storage", name),
+            unitOf("storage", unit),
+            editablePrice(items.price("storage") ?? "") || t.free,
+          ),
+        )}
+      </SimpleGrid>
+      <SimpleGrid cols={2}>{[...REQUESTS, ...TRAFFIC].map(field)}</SimpleGrid>
+      {box}
+    </FormDialog>
+  );
+}
+
+export function RemovePrices({ month, onClose }: Props) {
+  const { force, missing, box } = useConsent(month);
+  return (
+    <FormDialog
+      title={t.removePrices(monthName(month))}
+      submit={common.remove}
+      destructive
+      disabled={missing}
+      onClose={onClose}
+      onSubmit={() => admin.DELETE("/v1/prices/{month}", { params: { path: { month }, query: { force } } })}
+      command={shell("coffer admin price delete", "--from", month, force && "--force")}
+    >
+      <Text>{t.removePricesText}</Text>
+      {box}
+    </FormDialog>
+  );
+}

@@ -1,0 +1,49 @@
+import { Text } from "@mantine/core";
+import type { Schema } from "../api/admin";
+import { bytes, count } from "../language/format";
+import { NameLink } from "../people/parts";
+import type { Column } from "../ui/DataTable";
+import { address, useParameter } from "../ui/useParameter";
+import { REQUESTS, TRAFFIC } from "./items";
+import type { Period } from "./period";
+import { LEVELS, type Level, type Subject } from "./subject";
+import { t } from "./texts";
+
+export type Row = Schema["UsageRow"];
+
+/** The subject and the period that all parts of a report share. */
+export type Selection = Subject & Period;
+
+export const requestsOf = (row: Row) => REQUESTS.reduce((sum, kind) => sum + row[kind], 0);
+
+export const keyOf = (row: Row) => [row.start, row.tenant, row.tenantId, row.accountId, row.bucketId].join(" ");
+
+const levelsDownTo = (level: Level) => LEVELS.slice(0, LEVELS.indexOf(level) + 1);
+
+const figure = (title: string, cell: (row: Row) => string): Column<Row> => ({
+  title,
+  cell,
+  width: 116,
+  alignRight: true,
+  wideOnly: true,
+});
+
+export const FIGURE_COLUMNS: Column<Row>[] = [
+  { ...figure(t.stored, (row) => bytes(row.storedBytes)), wideOnly: false },
+  figure(t.objects, (row) => count(row.objects)),
+  figure(t.requests, (row) => count(requestsOf(row))),
+  ...TRAFFIC.map((way) => figure(t.direction[way], (row) => bytes(row[way]))),
+];
+
+/** Leads to the report on a row's tenant, account or bucket, for the same period. */
+export function SubjectLink({ row, level }: { row: Row; level: Level }) {
+  const [period] = useParameter("period");
+  if (!row[level])
+    return (
+      <Text span inherit c="dimmed">
+        {t.withoutTenant}
+      </Text>
+    );
+  const subject = Object.fromEntries(levelsDownTo(level).map((each) => [each, row[each]]));
+  return <NameLink to={address("/usage", { ...subject, period })}>{row[level]}</NameLink>;
+}
