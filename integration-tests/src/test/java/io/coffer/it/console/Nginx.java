@@ -23,6 +23,7 @@ public final class Nginx implements AutoCloseable {
             events {}
             http {
               access_log off;
+              log_format bodies '$request_method $uri 0$content_length $request_length $body_bytes_sent';
               client_body_temp_path body;
               proxy_temp_path proxy;
               fastcgi_temp_path fastcgi;
@@ -31,7 +32,7 @@ public final class Nginx implements AutoCloseable {
               upstream consoles { %s }
               server {
                 listen 127.0.0.1:%d;
-                location /x/ {
+                location %s {
                   proxy_pass http://consoles/;
                   proxy_http_version 1.1;
                   proxy_set_header Host $http_host;
@@ -52,21 +53,30 @@ public final class Nginx implements AutoCloseable {
      * @param directives further directives of the location, such as {@code client_max_body_size 0;}
      */
     public Nginx(Path directory, List<URI> admins, String directives) throws IOException {
+        this(directory, "/x/", admins, directives);
+    }
+
+    /** Serves any addresses under a path. The directives can write an access log in the format {@code bodies}. */
+    public Nginx(Path directory, String path, List<URI> upstreams, String directives) throws IOException {
         assumeTrue(Files.isExecutable(PROGRAM), "nginx is not installed");
         this.directory = directory;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
-        String servers = admins.stream()
-                .map(admin -> "server " + admin.getAuthority() + ";")
+        String servers = upstreams.stream()
+                .map(upstream -> "server " + upstream.getAuthority() + ";")
                 .collect(Collectors.joining());
         Files.createDirectories(directory);
-        Files.writeString(directory.resolve("nginx.conf"), CONFIGURATION.formatted(servers, port, directives));
+        Files.writeString(directory.resolve("nginx.conf"), CONFIGURATION.formatted(servers, port, path, directives));
         process = launch();
     }
 
+    public URI address() {
+        return URI.create("http://127.0.0.1:" + port);
+    }
+
     public URI console() {
-        return URI.create("http://127.0.0.1:" + port + "/x/");
+        return address().resolve("/x/");
     }
 
     /** Cuts all connections, and refuses new ones. */

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -42,6 +43,7 @@ public final class RawRequest {
     private boolean contentLength = true;
     private @Nullable String payloadHash;
     private String region = "us-east-1";
+    private Duration clockError = Duration.ZERO;
 
     RawRequest(Store store, URI endpoint, String method, String target) {
         this.store = store;
@@ -79,6 +81,12 @@ public final class RawRequest {
     /** Signs for another region than {@code us-east-1}. */
     public RawRequest region(String name) {
         region = name;
+        return this;
+    }
+
+    /** Signs for a server whose clock is wrong by this much. */
+    public RawRequest clockError(Duration error) {
+        clockError = error;
         return this;
     }
 
@@ -144,7 +152,7 @@ public final class RawRequest {
     }
 
     private void sign(List<Map.Entry<String, String>> all) {
-        String time = TIME.format(Instant.now());
+        String time = TIME.format(Instant.now().plus(clockError));
         String hash = payloadHash != null ? payloadHash : HexFormat.of().formatHex(digest("SHA-256", body));
         all.add(Map.entry("x-amz-date", time));
         all.add(Map.entry("x-amz-content-sha256", hash));

@@ -1,6 +1,7 @@
 package io.coffer.deploy.cli.cluster;
 
 import io.coffer.common.cluster.Node;
+import io.coffer.common.time.WallClock;
 import io.coffer.deploy.cli.admin.AdminClient;
 import io.coffer.deploy.cli.admin.AdminFailure;
 import io.coffer.deploy.config.RootCredentials;
@@ -8,7 +9,6 @@ import io.coffer.deploy.config.StartException;
 import io.coffer.gateway.core.outbound.Trust;
 import java.net.URI;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -27,7 +27,7 @@ final class Membership implements AutoCloseable {
     /** @param asked a process that runs and has the admin interface */
     Membership(ClusterNode asked, RootCredentials root) {
         this.client = new AdminClient(
-                URI.create(asked.adminUrl()), root.accessKey(), root.secretKey(), Trust.SYSTEM, InstantSource.system());
+                URI.create(asked.adminUrl()), root.accessKey(), root.secretKey(), Trust.SYSTEM, WallClock.SYSTEM::now);
     }
 
     /** A token with which a node joins. */
