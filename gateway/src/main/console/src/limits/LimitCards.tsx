@@ -8,7 +8,7 @@ import { Loaded } from "../ui/Loaded";
 import { Section } from "../ui/Page";
 import { common } from "../ui/texts";
 import { EditLimits, RemoveLimits } from "./dialogs";
-import { type Family, type Holder, type Limits, meterText, type Subject, useLimits, useMayChange } from "./family";
+import { type Family, type Holder, type Limits, type Subject, useLimits, useMayChange } from "./family";
 import { QUOTA } from "./quota";
 import { RATE_LIMIT } from "./rate";
 import { t } from "./texts";
@@ -70,8 +70,7 @@ function Use({ family, limits }: { family: Family; limits: Limits }) {
   const soft = limits.softPercent ?? 0;
   return (
     <>
-      {family.meters.map((meter) => {
-        const { name, used } = meter;
+      {family.meters.map(({ name, used, format }) => {
         const limit = limits[name] ?? null;
         if (limit === null) return null;
         const use = limits[used] ?? 0;
@@ -81,7 +80,7 @@ function Use({ family, limits }: { family: Family; limits: Limits }) {
           <div key={name}>
             <Group justify="space-between" gap="xs">
               <Text size="sm">{t.fields[name]}</Text>
-              <Text size="sm">{meterText(meter, limits)}</Text>
+              <Text size="sm">{limits[used] === null ? format(limit) : t.usedOf(format(use), format(limit))}</Text>
             </Group>
             <Progress
               mt={4}

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { admin, type Schema } from "../api/admin";
 import type { Page } from "../api/queries";
 import { useSession } from "../session/useSession";
-import { t } from "./texts";
+import type { t } from "./texts";
 
 /** The tenant, account, user or bucket that is limited. */
 export interface Holder {
@@ -32,14 +32,7 @@ export interface Meter extends Field {
   used: Extract<keyof Limits, `used${string}`>;
   format: (value: number) => string;
   /** Of its column in the list, in pixels. */
-  width?: number;
-}
-
-/** A limit with its use, or the limit alone while the use is unknown. */
-export function meterText({ name, used, format }: Meter, limits: Limits): string {
-  const { [name]: limit = null, [used]: use = null } = limits;
-  if (limit === null) return "–";
-  return use === null ? format(limit) : t.usedOf(format(use), format(limit));
+  width: number;
 }
 
 export const QUOTA_ROUTES = {

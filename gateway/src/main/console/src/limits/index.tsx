@@ -1,4 +1,4 @@
-import { Menu } from "@mantine/core";
+import { Menu, Text } from "@mantine/core";
 import { ChartPie, type LucideIcon, Timer } from "lucide-react";
 import { usePages } from "../api/queries";
 import { accountPage, pageOf, tenantPage } from "../people/entity";
@@ -11,7 +11,7 @@ import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
 import { Name } from "../ui/values";
 import { EditLimits, RemoveLimits } from "./dialogs";
-import { type Family, type Holder, type Limits, meterText, useMayChange } from "./family";
+import { type Family, type Holder, type Limits, type Meter, useMayChange } from "./family";
 import { QUOTA } from "./quota";
 import { RATE_LIMIT } from "./rate";
 import { t } from "./texts";
@@ -33,6 +33,20 @@ function holderName(limits: Limits) {
   return <NameLink to={pages[kind]}>{limits.name}</NameLink>;
 }
 
+function limitWithUse({ name, used, format }: Meter, { [name]: limit = null, [used]: use = null }: Limits) {
+  if (limit === null) return "–";
+  return (
+    <>
+      {format(limit)}
+      {use !== null && (
+        <Text size="xs" c="dimmed" lh={1.1}>
+          {t.used(format(use))}
+        </Text>
+      )}
+    </>
+  );
+}
+
 const columnsOf = ({ meters, state }: Family): Column<Limits>[] => [
   { title: common.name, cell: holderName },
   { title: t.kind, width: 90, wideOnly: true, cell: (limits) => t.kinds[holderOf(limits).kind] },
@@ -42,7 +56,7 @@ const columnsOf = ({ meters, state }: Family): Column<Limits>[] => [
       width: meter.width,
       alignRight: true,
       wideOnly: true,
-      cell: (limits) => meterText(meter, limits),
+      cell: (limits) => limitWithUse(meter, limits),
     }),
   ),
   ...(state ? [{ title: t.state, width: 150, cell: state }] : []),

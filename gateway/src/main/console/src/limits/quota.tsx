@@ -5,8 +5,8 @@ import { exactSize, parseCount, parsePercent, parseSize } from "./amounts";
 import { type Family, QUOTA_ROUTES } from "./family";
 import { t } from "./texts";
 
-const size = { parse: parseSize, write: exactSize, format: bytes, error: t.errors.size };
-const number = { parse: parseCount, write: String, format: count, error: t.errors.count };
+const size = { parse: parseSize, write: exactSize, format: bytes, error: t.errors.size, width: 130 };
+const number = { parse: parseCount, write: String, format: count, error: t.errors.count, width: 150 };
 
 export const QUOTA: Family = {
   command: "quota",
@@ -16,7 +16,7 @@ export const QUOTA: Family = {
   meters: [
     { name: "bytes", used: "usedBytes", option: "--bytes", ...size },
     { name: "objects", used: "usedObjects", option: "--objects", ...number },
-    { name: "buckets", used: "usedBuckets", option: "--buckets", width: 110, ...number },
+    { name: "buckets", used: "usedBuckets", option: "--buckets", ...number },
   ],
   options: [
     {

@@ -1,5 +1,5 @@
 import { admin, answer } from "../api/admin";
-import { bytes, decimal } from "../language/format";
+import { bytes, count } from "../language/format";
 import { exactSize, parseBandwidth, parseRequestRate } from "./amounts";
 import { type Family, RATE_ROUTES } from "./family";
 import { t } from "./texts";
@@ -7,8 +7,9 @@ import { t } from "./texts";
 const requests = {
   parse: parseRequestRate,
   write: (value: number) => `${value}/s`,
-  format: (value: number) => `${decimal(value)}/s`,
+  format: (value: number) => `${count(value)}/s`,
   error: t.errors.requestRate,
+  width: 112,
 };
 
 const bandwidth = {
@@ -16,7 +17,7 @@ const bandwidth = {
   write: (value: number) => `${exactSize(value)}/s`,
   format: (value: number) => `${bytes(value)}/s`,
   error: t.errors.bandwidth,
-  width: 180,
+  width: 126,
 };
 
 export const RATE_LIMIT: Family = {

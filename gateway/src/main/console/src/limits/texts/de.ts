@@ -47,6 +47,7 @@ export const de: typeof en = {
   withinLimits: "Im Rahmen",
   nearlyFull: "Fast voll",
   full: "Voll",
+  used: (use) => `Ist: ${use}`,
   usedOf: (used, limit) => `${used} von ${limit}`,
   warnsFrom: (share) => `Es warnt ab ${share}.`,
   formText: "Legen Sie mindestens eine Grenze fest. Ein leeres Feld bedeutet keine Grenze.",

@@ -48,6 +48,7 @@ export const ko: typeof en = {
   withinLimits: "한도 이내",
   nearlyFull: "거의 가득 참",
   full: "가득 참",
+  used: (use) => `${use} 사용`,
   usedOf: (used, limit) => `${limit} 중 ${used}`,
   warnsFrom: (share) => `${share}부터 경고합니다.`,
   formText: "한도를 하나 이상 설정하세요. 비워 둔 항목에는 한도가 없습니다.",

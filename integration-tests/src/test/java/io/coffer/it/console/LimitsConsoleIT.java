@@ -21,7 +21,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** Quotas and rate limits in the console, as an operator, a tenant's administrator and an account see them. */
 @ExtendWith(StoreExtension.class)
 @Tag(Suite.CONSOLE)
-@Tag(Suite.CI)
 final class LimitsConsoleIT {
     @AutoClose
     static final Chromium CHROMIUM = new Chromium();
@@ -33,6 +32,7 @@ final class LimitsConsoleIT {
     }
 
     @Test
+    @Tag(Suite.CI)
     void anAccountLimitsItsBucketUntilAnOperatorTakesOver() {
         try (Store customer = store.newAccount();
                 Console owner = CHROMIUM.signedIn(customer);
@@ -77,6 +77,7 @@ final class LimitsConsoleIT {
     }
 
     @Test
+    @Tag(Suite.CI)
     void anOperatorLimitsATenantAndRemovesTheQuota() {
         String tenant = store.freshName();
         admin("POST", "tenants", "{'name':'%s'}", tenant);
@@ -116,7 +117,7 @@ final class LimitsConsoleIT {
             assertThat(tom.row(account + "/tom")).hasCount(0);
 
             tom.link("Quotas").click();
-            assertThat(tom.row(tenant)).containsText("0 of 5");
+            assertThat(tom.row(tenant)).containsText("0 used");
         }
     }
 
