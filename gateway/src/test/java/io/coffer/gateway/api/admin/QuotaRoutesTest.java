@@ -145,10 +145,10 @@ final class QuotaRoutesTest extends TenantsFixture {
     }
 
     @Test
-    void readingTheQuotaOfABucketNeedsItsActionOnThatBucket() {
+    void readingTheQuotaOfABucketNeedsThePermissionToListIt() {
         group.given().bucket("lab-logs", idOf("lab"));
         Key ann = user("lab", "ann", "NONE");
-        grant("lab", "ann", "{'Effect':'Allow','Action':'admin:GetBucketQuota','Resource':'arn:aws:s3:::lab-data'}");
+        grant("lab", "ann", "{'Effect':'Allow','Action':'s3:ListBucket','Resource':'arn:aws:s3:::lab-data'}");
         use(ann);
 
         assertThat(send("GET buckets/lab-data/quota").status()).isEqualTo(204);

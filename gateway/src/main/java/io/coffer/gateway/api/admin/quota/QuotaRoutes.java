@@ -80,7 +80,7 @@ public final class QuotaRoutes {
                                 SOFT),
                         routes.level(
                                 "Bucket",
-                                READ_ONLY.orOwn("admin:GetBucketQuota"),
+                                READ_ONLY.orOwn("s3:ListBucket"),
                                 FULL.orOwn("admin:SetBucketQuota"),
                                 request -> new QuotaHolder.OfBucket(
                                         buckets.allowed(request).id()),
