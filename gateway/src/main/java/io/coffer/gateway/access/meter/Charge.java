@@ -7,6 +7,7 @@ import io.coffer.common.metadata.rate.Rate;
 import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.policy.Principal;
 import io.coffer.gateway.core.sender.Identity;
 import java.io.InterruptedIOException;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Charges one request to its payer: counts it, and delays it and its bytes for rate limits. Used by the request's thread. */
 public final class Charge {
     private final Metering metering;
+    private final Exchange exchange;
     private @Nullable Payer payer;
     private Meter meter = Meter.NONE;
     private RequestClass kind = RequestClass.READ;
@@ -55,7 +57,8 @@ public final class Charge {
         }
     }
 
-    Charge(Metering metering) {
+    Charge(Metering metering, Exchange exchange) {
+        this.exchange = exchange;
         this.metering = metering;
     }
 
@@ -207,6 +210,10 @@ public final class Charge {
     void beginTurn() {
         if (turn == null && payer != null) {
             turn = metering.overload().enter(payer.account(), payer.tenant());
+            if (turn != null) {
+                // Requests that never block would otherwise queue at the event loop, which knows no tenants.
+                exchange.awaitEventLoop();
+            }
         }
     }
 

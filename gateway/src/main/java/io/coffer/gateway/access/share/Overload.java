@@ -59,10 +59,7 @@ public final class Overload implements Measured {
             return null;
         }
         try {
-            Turns.Turn turn = turns.enter(Party.of(account, tenant));
-            // Requests that never block would otherwise queue in the scheduler, which knows no tenants.
-            Thread.yield();
-            return turn;
+            return turns.enter(Party.of(account, tenant));
         } catch (RequestException waitedTooLong) {
             return null;
         }

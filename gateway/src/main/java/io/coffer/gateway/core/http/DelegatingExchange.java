@@ -8,6 +8,11 @@ public interface DelegatingExchange extends Exchange {
     Exchange exchange();
 
     @Override
+    default void awaitEventLoop() {
+        exchange().awaitEventLoop();
+    }
+
+    @Override
     default RequestHead head() {
         return exchange().head();
     }
