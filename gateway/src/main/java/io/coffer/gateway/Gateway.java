@@ -3,6 +3,7 @@ package io.coffer.gateway;
 import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.FileSystem;
@@ -231,15 +232,10 @@ public final class Gateway implements Measured {
         GatewayShare.Source share = () -> GatewayShare.of(store.maps.get(), self);
         List<Job> jobs = new ArrayList<>(access.identities.jobs());
         jobs.add(features.domains.watch().loadAndFollow());
-        jobs.add(features.rateLimits.loadAndFollow());
-        jobs.add(features.rateShares.job());
         jobs.add(store.rootKeys.job());
         jobs.addAll(store.rewrites.jobs(share, packAfter));
         jobs.add(new PurgeOrders(store.metadata).job(features.cache));
-        jobs.addAll(List.of(
-                features.usage.job(),
-                features.storageSampler.job(share),
-                new UsageRetention(store.metadata, share).job()));
+        jobs.addAll(List.of(features.storageSampler.job(share), new UsageRetention(store.metadata, share).job()));
         jobs.addAll(List.of(
                 features.health.job(),
                 certificates().job(self),
@@ -252,6 +248,7 @@ public final class Gateway implements Measured {
         }
         AutoCloseable logs = features.accessLogs.start(scheduler, home, share);
         Scheduler.Running coding = StandInRounds.start(scheduler, share, store.metadata, store.maps, store.coder);
+        AutoCloseable metering = startMetering(scheduler, Node.Role.GATEWAY);
         Scheduler.Running others = scheduler.start(jobs);
         return () -> {
             try (logs) {
@@ -259,9 +256,19 @@ public final class Gateway implements Measured {
                 store.rewriting.shutdownNow();
                 others.close();
                 features.cache.close();
-                features.usage.finish();
+                metering.close();
                 features.history.finish();
             }
+        };
+    }
+
+    /** Starts the jobs for rate limits and usage records, which every process that serves objects needs. {@link #startJobs} includes them. */
+    public AutoCloseable startMetering(Scheduler scheduler, Node.Role role) {
+        Scheduler.Running jobs = scheduler.start(
+                List.of(features.rateLimits.loadAndFollow(), features.rateShares.job(role), features.usage.job()));
+        return () -> {
+            jobs.close();
+            features.usage.finish();
         };
     }
 

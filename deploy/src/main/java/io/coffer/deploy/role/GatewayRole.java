@@ -2,6 +2,7 @@ package io.coffer.deploy.role;
 
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Node;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.relay.Relay;
@@ -163,6 +164,7 @@ public final class GatewayRole {
     public HttpServer serveAdminOnly() throws IOException {
         context.resources().add(context.scheduler().start(gateway.identities().jobs()));
         context.resources().add(context.scheduler().start(gateway.certificates().job(context.node())));
+        context.resources().add(gateway.startMetering(context.scheduler(), Node.Role.METASERVER));
         context.resources().add(relay.listen(context.scheduler(), gateway.responder()));
         return Endpoints.listenAdmin(
                 context,

@@ -123,7 +123,8 @@ final class RateCoordinator {
 
         double share(Report report, Demand demand) {
             double limit = demand.limit();
-            if (report.gateways() == 1) {
+            // A metaserver that serves objects has a claim too.
+            if (report.gateways() == 1 && claims.size() == 1) {
                 return limit;
             }
             double total = Math.max(limit * LEAST_PART, limit + balance / (CORRECTION_ROUNDS * roundSeconds(report)));

@@ -135,8 +135,8 @@ public final class RateShares implements Throttle.Source, Measured {
                 .toList();
     }
 
-    public Job job() {
-        isGateway = true;
+    public Job job(Node.Role role) {
+        isGateway = role == Node.Role.GATEWAY;
         return Job.of(
                         JobKind.RATE_SHARES,
                         this::round,

@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.rate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.identity.Subjects;
@@ -45,7 +46,7 @@ final class RateSharesTest {
         for (int i = 0; i < count; i++) {
             Peers peers = nodes.start("gateway-" + i, Optional.empty()).peers();
             RateShares shares = new RateShares(limits, peers, () -> millis * 1_000_000);
-            var _ = shares.job();
+            var _ = shares.job(Node.Role.GATEWAY);
             gateways.add(new Gateway(peers.self().id(), shares));
         }
         gateways.sort(Comparator.comparing(gateway -> gateway.id().value()));
@@ -116,6 +117,23 @@ final class RateSharesTest {
             }
         });
         assertEveryTenSecondsNear(1000, 0);
+    }
+
+    @Test
+    void theOnlyGatewaySharesItsLimitWithAMetaserver() {
+        RateCoordinator coordinator = new RateCoordinator(() -> millis * 1_000_000);
+        double[] shares = {1000, 1000};
+        for (; millis < 10_000; millis += ROUND_MILLIS) {
+            for (int i = 0; i < shares.length; i++) {
+                var demand = new RateCoordinator.Demand(new RateKey(HOLDER, Rate.READS), 1000, shares[i] * 0.2, true);
+                shares[i] = coordinator
+                        .divide(new RateCoordinator.Report("node-" + i, millis, 0.2, 1, List.of(demand)))
+                        .perSecond()
+                        .getFirst();
+            }
+        }
+
+        assertThat(shares[0] + shares[1]).isBetween(900.0, 1100.0);
     }
 
     @Test
