@@ -1,6 +1,7 @@
 package io.coffer.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.coffer.common.suite.Suite;
 import io.coffer.it.store.RawRequest;
@@ -26,7 +27,8 @@ final class RateLimitedPathsIT {
     private static final int SIZE = 300_001;
 
     /** Low enough that transfers are cut into slices. */
-    private static final String LIMITS = "{'reads':1000,'writes':1000,'bytesIn':1500000,'bytesOut':1500000}";
+    private static final String LIMITS =
+            "{'reads':1000,'writes':1000,'lists':1000,'bytesIn':1500000,'bytesOut':1500000}";
 
     private final byte[] object = new byte[SIZE];
     private Store root;
@@ -98,6 +100,10 @@ final class RateLimitedPathsIT {
                     stranger.request("PUT", "/" + stranger.newBucket() + "/copy")
                             .header("x-amz-copy-source", "films/plain")::send);
             aUsersLimitFollowsTheUser(owner);
+            assertAll(
+                    () -> anIndexDocumentIsADownload(owner),
+                    () -> strangersCountOnlyIfTheirDocumentIsAllowed(owner, stranger),
+                    () -> aPrivateWebsiteIsFree(owner));
         }
     }
 
@@ -127,6 +133,48 @@ final class RateLimitedPathsIT {
                 key.get("secretKey").asString())) {
             charged("user", "bytes_out", SIZE, ann.request("GET", "/films/plain")::send);
         }
+    }
+
+    private void anIndexDocumentIsADownload(Store owner) {
+        admin("PATCH", "buckets/films/profile", "{'switches':{'website.listing':'true'}}");
+        owner.request("PUT", "/films/new/index.html").body(object).send();
+        charged("account", "bytes_out", SIZE, visit("/new/")::send);
+        charged("account", "reads", 1, visit("/new/")::send);
+        charged("account", "lists", 1, visit("/")::send);
+    }
+
+    private void strangersCountOnlyIfTheirDocumentIsAllowed(Store owner, Store stranger) {
+        String keys = "<Delete><Object><Key>absent</Key></Object></Delete>";
+        RawRequest delete = stranger.request("POST", "/films?delete").document(keys);
+        RawRequest tag = stranger.request("PUT", "/films/plain?tagging").document("<Tagging><TagSet/></Tagging>");
+        deniedAndFree("writes", delete);
+        deniedAndFree("bytes_in", delete);
+        deniedAndFree("writes", tag);
+
+        String policy =
+                "{'Statement':[{'Effect':'Allow','Principal':'*','Action':['s3:DeleteObject','s3:PutObjectTagging'],"
+                        + "'Resource':'arn:aws:s3:::films/*'}]}";
+        owner.s3().putBucketPolicy(put -> put.bucket("films").policy(json(policy)));
+        charged("account", "writes", 1, delete::send);
+        charged("account", "bytes_in", keys.length(), delete::send);
+        charged("account", "writes", 1, tag::send);
+    }
+
+    private void aPrivateWebsiteIsFree(Store owner) {
+        owner.s3().deleteBucketPolicy(delete -> delete.bucket("films"));
+        admin("PUT", "buckets/films/policy/off", "");
+        deniedAndFree("reads", visit("/plain"));
+        deniedAndFree("lists", visit("/"));
+    }
+
+    private RawRequest visit(String path) {
+        return root.request("GET", path).anonymous().header("Host", "films.web.example.test");
+    }
+
+    private void deniedAndFree(String resource, RawRequest request) {
+        double before = used("account", resource);
+        assertThat(request.send().text()).contains("AccessDenied");
+        assertThat(used("account", resource)).as(resource).isEqualTo(before);
     }
 
     /** Sends a request, which must be charged the amount and at most a hundredth more for its framing. */

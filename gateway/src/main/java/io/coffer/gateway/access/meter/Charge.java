@@ -27,7 +27,7 @@ public final class Charge {
     private long waitedNanos;
     private volatile boolean delayed;
 
-    /** The bytes of a form that were read before its sender was known. */
+    /** The bytes of a form or a document that were read before the request was authorised. */
     private long earlyBytes;
 
     /** A slot that a request gives up while it waits, so that a limited tenant cannot occupy the slots of its neighbours. */
@@ -124,16 +124,22 @@ public final class Charge {
         long bytes = earlyBytes;
         earlyBytes = 0;
         meter.received(bytes);
-        List<Throttle> owed = takeAvailable(inbound(), bytes);
-        if (!owed.isEmpty()) {
-            slot.release();
-            try {
-                await(owed, bytes);
-            } catch (InterruptedIOException e) {
-                throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
-            }
-            slot.reclaim();
+        if (inbound().isEmpty()) {
+            return;
         }
+        slot.release();
+        try {
+            // A debt for all of them at once would silence the holder's other uploads.
+            while (bytes > 0) {
+                List<Throttle> limits = inbound();
+                int slice = sliceBytes(limits, Math.toIntExact(bytes));
+                await(limits, slice);
+                bytes -= slice;
+            }
+        } catch (InterruptedIOException e) {
+            throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+        }
+        slot.reclaim();
     }
 
     /** The limits on the request's body. They are looked up for each piece, so that a change reaches running transfers. */
@@ -141,9 +147,9 @@ public final class Charge {
         return throttles(payer, Rate.BYTES_IN);
     }
 
-    /** The limits on the response's body. */
+    /** The limits on a streamed response. A website may answer a listing with an object, such as its error page. */
     List<Throttle> outbound() {
-        return kind == RequestClass.READ ? throttles(payer, Rate.BYTES_OUT) : List.of();
+        return kind == RequestClass.READ || kind == RequestClass.LIST ? throttles(payer, Rate.BYTES_OUT) : List.of();
     }
 
     private List<Throttle> throttles(@Nullable Payer charged, Rate rate) {

@@ -15,6 +15,7 @@ public final class RequestNotes {
     private long objectSize = -1;
     private @Nullable Source source;
     private SourceCharge sourceCharge = _ -> {};
+    private DeferredCharge deferredCharge = () -> {};
     private List<DeleteResult.Outcome> deletions = List.of();
 
     /**
@@ -28,6 +29,21 @@ public final class RequestNotes {
     @FunctionalInterface
     public interface SourceCharge {
         void charge(Bucket source) throws RequestException;
+    }
+
+    /** Charges a request whose authorisation depends on its body, and may wait for a rate limit. */
+    @FunctionalInterface
+    public interface DeferredCharge {
+        void charge() throws RequestException;
+    }
+
+    public void defersCharge(DeferredCharge charge) {
+        deferredCharge = charge;
+    }
+
+    /** An operation that authorises itself calls this once it has allowed something, and before it acts. SlowDown. */
+    public void chargeDeferred() throws RequestException {
+        deferredCharge.charge();
     }
 
     public void chargesSourcesWith(SourceCharge charge) {

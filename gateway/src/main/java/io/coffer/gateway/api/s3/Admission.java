@@ -117,6 +117,13 @@ final class Admission {
             }
         }
 
+        /** Whether the request is for a bucket that its sender's account does not own. */
+        boolean isForeign() {
+            return bucket != null
+                    && !(sender instanceof Identity.Signed signed
+                            && signed.accountId().equals(bucket.owner()));
+        }
+
         /** Charges the authorised request, which may wait for a rate limit. A second attempt at the same bucket is free. */
         void charge(RequestClass kind) throws RequestException {
             if (bucket == null || !bucket.id().equals(chargedTo)) {

@@ -448,7 +448,14 @@ public final class S3Service implements ExchangeHandler, Measured {
         Permit permit = spec.decidesItself() ? access.requirePossible(question) : access.require(question);
         SwitchGate.requireOffered(spec.name(), request, bucket);
         ChecksumGate.check(request, spec);
-        place.charge(classOf(spec, request.method()));
+        RequestClass kind = classOf(spec, request.method());
+        if (spec.decidesItself() && place.isForeign()) {
+            // Any bucket policy lets a stranger get this far. The owner's requests wait before their documents take
+            // memory.
+            request.notes().defersCharge(() -> place.charge(kind));
+        } else {
+            place.charge(kind);
+        }
         request.notes().chargesSourcesWith(place::chargeSource);
         place.upload();
         Request opened =

@@ -2,6 +2,7 @@ package io.coffer.gateway.api.web;
 
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -34,6 +35,7 @@ final class Site {
 
     private final ObjectServer objects;
     private final Visit visit;
+    private final Visits.Slot slot;
     private final Bucket bucket;
     private final WebsiteConfiguration configuration;
     private final Visitor visitor;
@@ -45,12 +47,14 @@ final class Site {
     Site(
             ObjectServer objects,
             Visit visit,
+            Visits.Slot slot,
             Bucket bucket,
             WebsiteConfiguration configuration,
             Visitor visitor,
             Options options) {
         this.objects = objects;
         this.visit = visit;
+        this.slot = slot;
         this.bucket = bucket;
         this.configuration = configuration;
         this.visitor = visitor;
@@ -80,12 +84,16 @@ final class Site {
         Redirect all = configuration.redirectAll();
         S3Response redirect = all == null ? byRule(path, null) : Redirects.byRule(visit, all, "", path);
         if (redirect != null) {
+            slot.charge(bucket, RequestClass.READ);
             return redirect;
         }
         boolean folder = path.isEmpty() || path.endsWith("/");
         String key = folder ? path + configuration.indexSuffix() : path;
         visit.isFor(key);
         try {
+            if (folder && isListed(key)) {
+                slot.charge(bucket, RequestClass.LIST);
+            }
             return object(key, Terms.OK);
         } catch (RequestException e) {
             if (!isUnavailable(e)) {
@@ -98,6 +106,11 @@ final class Site {
             S3Response asFolder = folder ? listing(path, e) : folderRedirect(path);
             return asFolder != null ? asFolder : failure(path, shown(key, e));
         }
+    }
+
+    /** Whether a listing takes the place of this start page. */
+    private boolean isListed(String key) throws RequestException {
+        return options.listing() != null && visitor.mayRead(key) != null && objects.find(bucket, key) == null;
     }
 
     private static boolean isUnavailable(RequestException e) {
@@ -120,6 +133,7 @@ final class Site {
         if (check == null) {
             throw new RequestException(RequestError.ACCESS_DENIED);
         }
+        slot.charge(bucket, RequestClass.READ);
         ObjectVersion version = objects.find(bucket, key);
         if (version == null) {
             throw missing(key);

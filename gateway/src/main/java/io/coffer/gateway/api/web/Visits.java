@@ -70,15 +70,19 @@ public final class Visits {
         private final Charge charge;
         private RequestPlaces.Place connection = RequestPlaces.Place.NONE;
         private boolean working;
+        private boolean charged;
 
         private Slot(Charge charge) {
             this.charge = charge;
         }
 
-        /** Charges a visit that the host will serve, and may wait for a rate limit. Call it once, before an object is opened. SlowDown. */
+        /** Charges a visit that the host will serve, and may wait for a rate limit. Call it before an object is opened; only the first call counts. SlowDown. */
         void charge(Bucket bucket, RequestClass kind) throws RequestException {
-            connection = connections.take(Identity.ANONYMOUS, bucket);
-            charge.admit(Identity.ANONYMOUS, bucket, kind, this);
+            if (!charged) {
+                charged = true;
+                connection = connections.take(Identity.ANONYMOUS, bucket);
+                charge.admit(Identity.ANONYMOUS, bucket, kind, this);
+            }
         }
 
         @Override

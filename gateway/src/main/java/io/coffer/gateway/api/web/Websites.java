@@ -1,7 +1,6 @@
 package io.coffer.gateway.api.web;
 
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -62,16 +61,13 @@ public final class Websites implements BucketHost {
         if (preflight != null) {
             return preflight;
         }
-        // Whether a folder has an index document is not known yet.
-        boolean mayList =
-                switches.get(Switch.FOLDER_LISTING) && visit.head().path().endsWith("/");
-        slot.charge(bucket, mayList ? RequestClass.LIST : RequestClass.READ);
         Request request = Request.parse("GET", visit.head().target(), Headers.EMPTY, null);
         Visitor visitor = parts.rules().visitor(visit, bucket, switches);
         FolderListing listing = switches.get(Switch.FOLDER_LISTING)
                 ? new FolderListing(parts.lister(), bucket, visitor, configuration.indexSuffix(), "", request.query())
                 : null;
         Site.Options options = new Site.Options(switches.get(Switch.SINGLE_PAGE), listing);
-        return new Site(parts.serving().objects(), visit, bucket, configuration, visitor, options).answer(request);
+        return new Site(parts.serving().objects(), visit, slot, bucket, configuration, visitor, options)
+                .answer(request);
     }
 }

@@ -97,6 +97,7 @@ final class UsageRecordsTest extends UsageFixture {
                     "series?from=1h")) {
                 assertThat(column(query, "bytesOut")).as(query).containsExactly("20");
             }
+            assertThat(column("report?after=____", "bytesOut")).isEmpty();
         }
     }
 

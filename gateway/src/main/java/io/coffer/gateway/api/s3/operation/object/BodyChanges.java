@@ -35,6 +35,7 @@ final class BodyChanges {
                 buckets.of(request),
                 request.query().first(VersionIds.PARAMETER),
                 change));
+        request.notes().chargeDeferred();
         return versions.change(request.with(permit), version, change);
     }
 }

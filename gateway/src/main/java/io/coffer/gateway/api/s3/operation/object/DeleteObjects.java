@@ -93,6 +93,9 @@ public final class DeleteObjects implements Operation {
                 reasons.put(item.key(), e.why());
             }
         }
+        if (!plan.isEmpty()) {
+            request.notes().chargeDeferred();
+        }
         List<DeleteReply> replies =
                 objects.deleteAll(bucket, plan.stream().map(Planned::target).toList());
         for (int i = 0; i < plan.size(); i++) {
