@@ -110,6 +110,13 @@ public final class UsageReports {
                         .toString());
     }
 
+    /** Whether the filter selects any usage that is still kept. */
+    public boolean hasRecords(UsageFilter filter) throws RefusedException, RequestException {
+        long now = clock.millis();
+        UsagePeriod kept = new UsagePeriod(Hours.start(Hours.horizon(now)), Hours.start(Hours.of(now) + 1));
+        return !report(kept, filter, By.TENANT, "", 1).items().isEmpty();
+    }
+
     /** Returns the subjects with the highest figures, in descending order. */
     public List<UsageRow> top(UsagePeriod period, UsageFilter filter, By by, Order order, int count)
             throws RefusedException, RequestException {

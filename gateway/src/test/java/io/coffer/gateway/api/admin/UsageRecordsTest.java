@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Usage as gateways record it and the admin API shows it. */
 final class UsageRecordsTest extends UsageFixture {
@@ -120,6 +121,50 @@ final class UsageRecordsTest extends UsageFixture {
                     use(key);
                     assertThat(column("report?limit=1", "bytesOut")).isEqualTo(bytes);
                 });
+    }
+
+    @Test
+    void wrongNamesAreRefusedButUnusedAndDeletedSubjectsAreNot() throws Exception {
+        upgrade();
+        bucket("unused", "lab", 1);
+        for (String route : List.of("report", "series", "report.csv", "series.csv")) {
+            String get = "GET usage/" + route;
+            refused(send(get + "?tenant=campos"), 404, "NoSuchEntity");
+            refused(send(get + "?account=lap"), 404, "NoSuchAccount");
+            refused(send(get + "?tenant=mall&account=lab"), 404, "NoSuchAccount");
+            refused(send(get + "?bucket=unusd"), 404, "NoSuchBucket");
+            refused(send(get + "?account=shop&bucket=unused"), 404, "NoSuchBucket");
+        }
+        assertThat(column("report?tenant=campus&account=lab&bucket=unused", "bucket"))
+                .isEmpty();
+        Bucket gone = bucket("wares", "shop", 1);
+        download(recorder, gone, 7);
+        delete(gone);
+        call("DELETE accounts/shop");
+        call("DELETE tenants/mall");
+        for (String name : List.of("tenant=mall", "account=shop", "bucket=wares")) {
+            assertThat(column("report?" + name, "bytesOut")).containsExactly("7");
+            assertThat(column("report?to=2023-11-02&" + name, "bytesOut")).isEmpty();
+        }
+    }
+
+    @Test
+    void namesOutsideTheCallersReachLookUnknown() throws Exception {
+        upgrade();
+        download(recorder, bucket("wares", "shop", 1), 7);
+        for (Key key : List.of(key("'account':'lab'"), user("office", "tom", "TENANT_ADMIN"))) {
+            use(key);
+            Map.of("tenant", "mall", "account", "shop", "bucket", "wares").forEach((level, name) -> {
+                String get = "GET usage/report?" + level + "=";
+                assertThat(message(send(get + name)))
+                        .isNotEmpty()
+                        .isEqualTo(message(send(get + "unknown")).replace("unknown", name));
+            });
+        }
+    }
+
+    private static String message(FakeExchange answer) {
+        return JsonMapper.shared().readTree(answer.text()).at("/error/message").asString("");
     }
 
     @Test

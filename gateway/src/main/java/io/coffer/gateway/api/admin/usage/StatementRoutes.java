@@ -109,7 +109,8 @@ public final class StatementRoutes {
                                 404,
                                 "NoSuchPriceList",
                                 "no price list applies to " + month
-                                        + "; an operator sets one with 'coffer admin price set'")));
+                                        + "; an operator sets one with 'coffer admin price set --from " + month
+                                        + "'")));
     }
 
     private Page<MonthlyStatement> page(AdminRequest request, Selection selection, String after, int limit)
@@ -149,10 +150,9 @@ public final class StatementRoutes {
     }
 
     /** Deleted tenants and accounts keep their statements, so a name is checked only if it has none. */
-    private void refuseWrongNames(AdminRequest request, UsageFilter filter) throws AdminException, RequestException {
-        if (!filter.tenant().isEmpty()) {
-            reach.tenant(request, filter.tenant());
-        }
+    private void refuseWrongNames(AdminRequest request, UsageFilter filter)
+            throws AdminException, RefusedException, RequestException {
+        new SubjectCheck(parts, reach).requireKnown(request, filter);
         if (!filter.account().isEmpty()
                 && !reach.account(request, filter.account()).tenant().isEmpty()) {
             throw billedToTenant();

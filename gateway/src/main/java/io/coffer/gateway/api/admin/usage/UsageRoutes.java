@@ -35,14 +35,17 @@ public final class UsageRoutes {
 
     private final UsageReports reports;
     private final UsageRequests requests;
+    private final SubjectCheck subjects;
 
-    private UsageRoutes(UsageReports reports, UsageRequests requests) {
+    private UsageRoutes(UsageReports reports, UsageRequests requests, SubjectCheck subjects) {
         this.reports = reports;
         this.requests = requests;
+        this.subjects = subjects;
     }
 
     public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
-        UsageRoutes routes = new UsageRoutes(parts.usage(), new UsageRequests(reach, parts.clock()));
+        UsageRoutes routes =
+                new UsageRoutes(parts.usage(), new UsageRequests(reach, parts.clock()), new SubjectCheck(parts, reach));
         return List.of(
                 Route.route(
                                 "GetUsageReport",
@@ -73,16 +76,11 @@ public final class UsageRoutes {
     }
 
     private Page<UsageRow> report(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        return page(
-                request,
-                requests.filter(request),
-                requests.period(request),
-                request.parameter("after"),
-                request.limit());
+        return page(request, filter(request), requests.period(request), request.parameter("after"), request.limit());
     }
 
     private Csv exportReport(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        UsageFilter filter = requests.filter(request);
+        UsageFilter filter = filter(request);
         UsagePeriod period = requests.period(request);
         Csv table = UsageCsv.emptyReport();
         for (String after = ""; after != null; ) {
@@ -111,8 +109,14 @@ public final class UsageRoutes {
     }
 
     private Page<UsageRow> series(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        UsageFilter filter = requests.filter(request);
+        UsageFilter filter = filter(request);
         return Page.all(
                 reports.series(requests.period(request), filter, choice(request, "step", UsageReports.Interval.DAY)));
+    }
+
+    private UsageFilter filter(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        UsageFilter filter = requests.filter(request);
+        subjects.requireKnown(request, filter);
+        return filter;
     }
 }
