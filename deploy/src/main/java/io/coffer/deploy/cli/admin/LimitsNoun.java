@@ -24,7 +24,7 @@ abstract class LimitsNoun extends Noun {
         for (Limit limit : limits) {
             String value = limit.value();
             try {
-                if ("none".equalsIgnoreCase(value)) {
+                if ("none".equalsIgnoreCase(value) || "unlimited".equalsIgnoreCase(value)) {
                     patch.merge("unset", limit.field(), (earlier, field) -> earlier + "," + field);
                 } else if (value != null) {
                     patch.put(limit.field(), limit.parser().applyAsLong(value.strip()));

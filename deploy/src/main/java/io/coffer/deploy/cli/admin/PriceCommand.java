@@ -4,6 +4,8 @@ import io.coffer.common.cluster.PolicyNames;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -126,21 +128,33 @@ final class PriceCommand extends Noun {
             throw misuse("Give at least one price, such as --storage 0.02");
         }
         String month = month(from);
-        JsonNode before = applyingTo(month);
+        NavigableMap<String, JsonNode> lists = listsByMonth();
+        Map.Entry<String, JsonNode> applying = lists.floorEntry(month);
+        if (applying == null && options.currency.isEmpty()) {
+            throw misuse("No price list applies to " + month
+                    + " yet, so give all prices and a currency, such as --currency EUR");
+        }
+        JsonNode before = applying == null ? JsonMapper.shared().missingNode() : applying.getValue();
         before.forEachEntry(list::putIfAbsent);
         list.remove("from");
         list.put("policies", changed(before.path("policies"), options.policies));
         list.put("force", force);
-        return send("PUT", list, "prices", month);
+        send("PUT", list, "prices", month);
+        String next = lists.higherKey(month);
+        if (next != null && !admin.printsJson()) {
+            admin.print("\nThese prices end when the list of " + next + " begins. Change that list with --from " + next
+                    + ".");
+        }
+        return 0;
     }
 
-    private JsonNode applyingTo(String month) throws AdminFailure {
+    private NavigableMap<String, JsonNode> listsByMonth() throws AdminFailure {
+        NavigableMap<String, JsonNode> lists = new TreeMap<>();
         try (AdminClient client = admin.client()) {
-            return client.list(Map.of(), "prices")
-                    .valueStream()
-                    .filter(list -> list.path("from").asString().compareTo(month) <= 0)
-                    .reduce(JsonMapper.shared().missingNode(), (_, later) -> later);
+            client.list(Map.of(), "prices")
+                    .forEach(list -> lists.put(list.path("from").asString(), list));
         }
+        return lists;
     }
 
     private Map<String, String> changed(JsonNode before, Map<String, String> changes) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class LimitCommandsTest extends AdminCommandFixture {
     @Test
     void aQuotaIsChangedInOneRequestThatNamesOnlyTheGivenLimits() {
-        assertThat(run("quota set --tenant campus --bytes 2Ki --objects none --soft-percent NONE".split(" ")))
+        assertThat(run("quota set --tenant campus --bytes 2Ki --objects unlimited --soft-percent NONE".split(" ")))
                 .isZero();
         assertThat(requests)
                 .containsExactly("PATCH /v1/tenants/campus/quota {\"bytes\":2048,\"unset\":\"objects,softPercent\"}");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -50,5 +51,17 @@ final class UsageCommandTest extends AdminCommandFixture {
         assertThat(run(command.split(" ", -1))).isEqualTo(2);
         assertThat(err.toString()).contains(message);
         assertThat(requests).isEmpty();
+    }
+
+    @Test
+    void settingPricesNamesAMissingCurrencyAndALaterList() {
+        answers.put("GET /v1/prices", "{\"items\":[{\"from\":\"2030-03\",\"currency\":\"EUR\"}]}");
+        assertThat(run("price", "set", "--from=2030-01", "--reads=1")).isEqualTo(2);
+        assertThat(err.toString()).contains("No price list applies to 2030-01", "--currency");
+        assertThat(run("price", "set", "--from=2030-03", "--reads=1")).isZero();
+        assertThat(out.toString()).isEmpty();
+        assertThat(run("price", "set", "--from=2030-01", "--reads=1", "--currency=EUR"))
+                .isZero();
+        assertThat(out.toString()).contains("end when the list of 2030-03 begins");
     }
 }

@@ -44,7 +44,7 @@ public record QuotaUse(Quota quota, Quantity used, long buckets) {
     void requireRoom(Quantity growth) throws RefusedException {
         Quantity limits = quota.limits().stored();
         if (!left().covers(new Quantity(growth.bytes(), 0))) {
-            String rounded = " Versions and unfinished uploads take %s of %s."
+            String rounded = " The use is %s of %s, including any old versions and unfinished uploads."
                     .formatted(
                             DataSize.ofBytes(used.bytes()).rounded(),
                             DataSize.ofBytes(limits.bytes()).rounded());
