@@ -29,7 +29,7 @@ export const ko: typeof en = {
   objects: "객체",
   requests: "요청",
   totals: "합계",
-  overTime: "시간별 추이",
+  overTime: "사용량 추이",
   requestsPer: { hour: "시간당 요청", day: "일별 요청" },
   trafficPer: { hour: "시간당 트래픽", day: "일별 트래픽" },
   asTable: "표로 보기",
