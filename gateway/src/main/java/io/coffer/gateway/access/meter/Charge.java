@@ -25,6 +25,7 @@ public final class Charge {
     private RequestClass kind = RequestClass.READ;
     private Turns.@Nullable Turn turn;
     private long waitedNanos;
+    private boolean takesTurns = true;
     private volatile boolean delayed;
 
     /** The bytes of a form or a document that were read before the request was authorised. */
@@ -214,8 +215,13 @@ public final class Charge {
 
     /** Takes a turn for the next step of work if the gateway is overloaded. */
     void beginTurn() {
-        if (turn == null && payer != null) {
-            turn = metering.overload().enter(payer.account(), payer.tenant());
+        if (takesTurns && turn == null && payer != null) {
+            try {
+                turn = metering.overload().enter(payer.account(), payer.tenant());
+            } catch (RequestException waitedTooLong) {
+                // The holders of the turns may be waiting for a failed node.
+                takesTurns = false;
+            }
             if (turn != null) {
                 // Requests that never block would otherwise queue at the event loop, which knows no tenants.
                 exchange.awaitEventLoop();

@@ -22,7 +22,6 @@ public final class Overload implements Measured {
     private static final long SAMPLE_NANOS = Duration.ofSeconds(1).toNanos();
     private static final int TURNS_PER_PROCESSOR = 8;
 
-    /** A request then runs without a turn, because the holders may be waiting for a failed node. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private final Turns turns;
@@ -53,16 +52,12 @@ public final class Overload implements Measured {
      * Waits for a turn during an overload, and otherwise returns null at once. The caller closes the turn before it waits for its client.
      *
      * @param tenant the account's tenant; empty for none
+     * @throws RequestException if the turn does not come in time
      */
-    public Turns.@Nullable Turn enter(AccountId account, String tenant) {
-        if (!isOverloaded(tenant.isEmpty() ? account.value() : tenant)) {
-            return null;
-        }
-        try {
-            return turns.enter(Party.of(account, tenant));
-        } catch (RequestException waitedTooLong) {
-            return null;
-        }
+    public Turns.@Nullable Turn enter(AccountId account, String tenant) throws RequestException {
+        return isOverloaded(tenant.isEmpty() ? account.value() : tenant)
+                ? turns.enter(Party.of(account, tenant))
+                : null;
     }
 
     /** No tenant takes two samples in a row, so an overload ends when one tenant is left. */

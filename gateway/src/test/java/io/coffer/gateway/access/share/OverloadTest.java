@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.id.AccountId;
+import io.coffer.gateway.core.error.RequestException;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 final class OverloadTest {
@@ -14,7 +16,7 @@ final class OverloadTest {
     private final Overload overload = new Overload(1, () -> load, () -> seconds * 1_000_000_000);
 
     /** Sends a request of each tenant in each of five seconds, and tells whether the last one needed a turn. */
-    private boolean needTurns(String... tenants) {
+    private boolean needTurns(String... tenants) throws RequestException {
         boolean needed = false;
         for (int i = 0; i < 5; i++) {
             seconds = seconds + 1;
@@ -28,7 +30,7 @@ final class OverloadTest {
     }
 
     @Test
-    void turnsAreNeededOnlyWhileSeveralTenantsSaturateTheProcessors() {
+    void turnsAreNeededOnlyWhileSeveralTenantsSaturateTheProcessors() throws RequestException {
         assertThat(needTurns("a")).isFalse();
         assertThat(needTurns("a", "b")).isTrue();
         assertThat(needTurns("a")).isFalse();
@@ -37,10 +39,10 @@ final class OverloadTest {
     }
 
     @Test
-    void aTenantPassesTheWaitingRequestsOfAnother() {
+    void aTenantPassesTheWaitingRequestsOfAnother() throws RequestException {
         needTurns("a", "b");
         Turns.Turn first = overload.enter(ACCOUNT, "a");
-        Thread.startVirtualThread(() -> overload.enter(ACCOUNT, "a"));
+        Thread.startVirtualThread(new FutureTask<>(() -> overload.enter(ACCOUNT, "a")));
         await().until(() -> overload.metrics().value("coffer.admission.waiting")
                         + overload.metrics().value("coffer.admission.refused")
                 == 1);
