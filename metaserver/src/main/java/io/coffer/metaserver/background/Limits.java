@@ -19,6 +19,9 @@ final class Limits {
     /** When a postponed extent is tried again. */
     static final Duration POSTPONED_FOR = Duration.ofMinutes(10);
 
+    /** The same while the cluster map shows all members as present. A quick restart never appears on the map, so no return ends this wait. */
+    static final Duration BRIEFLY_POSTPONED_FOR = Duration.ofSeconds(30);
+
     /** Volumes whose extents one search looks for. */
     static final int VOLUMES_PER_SEARCH = 10_000;
 

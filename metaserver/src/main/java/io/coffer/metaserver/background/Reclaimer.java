@@ -135,7 +135,7 @@ final class Reclaimer implements Step {
             if (volume == null
                     || gone.contains(slice.extent())
                     || (hasLostMember(map, volume) && isUnneeded.test(volume))
-                    || !postpone(slice.extent())) {
+                    || !postpone(slice.extent(), map, volume)) {
                 forgotten.add(slice.extent());
             }
         }
@@ -158,11 +158,14 @@ final class Reclaimer implements Step {
     }
 
     /** Returns false if too many wait already: what is left of the extent is an orphan from then on. */
-    private boolean postpone(ExtentId extent) {
+    private boolean postpone(ExtentId extent, ClusterMap map, Volume volume) {
         if (postponed.size() >= Limits.POSTPONED_EXTENTS) {
             return false;
         }
-        postponed.put(extent, clock.millis() + Limits.POSTPONED_FOR.toMillis());
+        boolean seemsComplete = volume.members().stream().allMatch(member -> map.answers(member.location()));
+        postponed.put(
+                extent,
+                clock.millis() + (seemsComplete ? Limits.BRIEFLY_POSTPONED_FOR : Limits.POSTPONED_FOR).toMillis());
         return true;
     }
 }

@@ -197,6 +197,20 @@ final class ReclaimTest {
     }
 
     @Test
+    void aRestartThatTheMapNeverShowsDelaysDeletionsOnlyBriefly() throws Exception {
+        cluster.broken.put(SECOND, ChunkError.UNAVAILABLE);
+        removed(ONE);
+        time.advance(Duration.ofMinutes(16));
+        reclaimer.run();
+
+        cluster.broken.clear();
+        time.advance(Duration.ofSeconds(30));
+        reclaimer.run();
+
+        assertThat(cluster.chunks.get(SECOND)).isEmpty();
+    }
+
+    @Test
     void aPostponedExtentIsNotTriedAgainAtOnce() throws Exception {
         cluster.broken.put(SECOND, ChunkError.UNAVAILABLE);
         removed(ONE);
@@ -204,7 +218,7 @@ final class ReclaimTest {
         reclaimer.run();
         cluster.broken.clear();
         ExtentId other = removed(ONE);
-        time.advance(Duration.ofMinutes(1));
+        time.advance(Duration.ofSeconds(20));
         reclaimer.run();
         assertThat(cluster.released(ONE)).hasSize(2);
         time.advance(Duration.ofMinutes(16));
