@@ -4,7 +4,7 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
 import org.jspecify.annotations.Nullable;
 
-/** Counts authorised requests and the bytes of their bodies while they flow. A request may keep its meter for hours. No call blocks. */
+/** Counts authorised requests and the bytes of their bodies while they flow. A request may keep its meter for hours. No call blocks. Used by the request's thread. */
 public interface Meter {
     Meter NONE = new Meter() {
         @Override

@@ -20,11 +20,13 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,18 +41,26 @@ public final class TrafficRecorder implements Meter.Source, Measured {
     /** Beyond this backlog, counts lose their hour, so that an outage of any length adds only one more entry for each bucket. */
     static final int MAX_DATED = 100_000;
 
-    private static final Traffic READ = new Traffic(1, 0, 0, 0, 0, 0);
-    private static final Traffic WRITE = new Traffic(0, 1, 0, 0, 0, 0);
-    private static final Traffic LIST = new Traffic(0, 0, 1, 0, 0, 0);
-    private static final Traffic DELETE = new Traffic(0, 0, 0, 1, 0, 0);
+    /** The positions of the counters, which are those of {@link Traffic}. */
+    private static final int READS = 0;
+
+    private static final int WRITES = 1;
+    private static final int LISTS = 2;
+    private static final int DELETES = 3;
+    private static final int BYTES_IN = 4;
+    private static final int BYTES_OUT = 5;
+    private static final int COUNTERS = 6;
+
+    /** The value of a counter that was taken into a batch. It stays negative, so a late addition is noticed and repeated. */
+    private static final long TAKEN = Long.MIN_VALUE;
 
     private final MetricSet metrics = new MetricSet();
     private final MetadataService metadata;
     private final InstantSource clock;
     private final long writer;
 
-    /** Merging and removing are atomic, so a count is in exactly one batch, and idle buckets take no memory. */
-    private final Map<Slot, Traffic> counts = new ConcurrentHashMap<>();
+    /** Delivery removes the counters, so idle buckets take no memory. */
+    private final Map<Slot, AtomicLongArray> counts = new ConcurrentHashMap<>();
 
     /** It may have been committed, so it is repeated unchanged under its sequence number until it is acknowledged. */
     private volatile List<TrafficEntry> batch = List.of();
@@ -75,30 +85,37 @@ public final class TrafficRecorder implements Meter.Source, Measured {
     public Meter of(AccountId payer, @Nullable Bucket bucket) {
         UsageName name = bucket == null ? UsageName.NONE : UsageName.of(bucket);
         return new Meter() {
+            private @Nullable AtomicLongArray counters;
+            private int countedHour;
+
             @Override
             public void request(RequestClass kind) {
                 add(
                         switch (kind) {
-                            case READ -> READ;
-                            case WRITE -> WRITE;
-                            case LIST -> LIST;
-                            case DELETE -> DELETE;
-                        });
+                            case READ -> READS;
+                            case WRITE -> WRITES;
+                            case LIST -> LISTS;
+                            case DELETE -> DELETES;
+                        },
+                        1);
             }
 
             @Override
             public void received(long bytes) {
-                add(new Traffic(0, 0, 0, 0, bytes, 0));
+                add(BYTES_IN, bytes);
             }
 
             @Override
             public void sent(long bytes) {
-                add(new Traffic(0, 0, 0, 0, 0, bytes));
+                add(BYTES_OUT, bytes);
             }
 
-            private void add(Traffic traffic) {
+            private void add(int counter, long amount) {
                 int hour = backlogged ? TrafficEntry.UNDATED : Hours.of(clock.millis());
-                counts.merge(new Slot(payer, name, hour), traffic, Traffic::plus);
+                while (counters == null || hour != countedHour || counters.getAndAdd(counter, amount) < 0) {
+                    counters = counts.computeIfAbsent(new Slot(payer, name, hour), _ -> new AtomicLongArray(COUNTERS));
+                    countedHour = hour;
+                }
             }
         };
     }
@@ -112,7 +129,7 @@ public final class TrafficRecorder implements Meter.Source, Measured {
         try {
             sendBatch();
             if (!counts.isEmpty() && !metadata.hasReached(KnownVersions.DISK_FAULTS)) {
-                counts.clear();
+                List.copyOf(counts.keySet()).forEach(this::take);
                 return;
             }
             // Oldest first, because an addition to an earlier hour changes the rows of all later ones.
@@ -133,8 +150,15 @@ public final class TrafficRecorder implements Meter.Source, Measured {
     }
 
     private TrafficEntry take(Slot slot) {
+        AtomicLongArray counters = Objects.requireNonNull(counts.remove(slot));
+        long[] taken = new long[COUNTERS];
+        Arrays.setAll(taken, counter -> counters.getAndSet(counter, TAKEN));
         return new TrafficEntry(
-                slot.account(), slot.bucket(), slot.hour(), Objects.requireNonNull(counts.remove(slot)));
+                slot.account(),
+                slot.bucket(),
+                slot.hour(),
+                new Traffic(
+                        taken[READS], taken[WRITES], taken[LISTS], taken[DELETES], taken[BYTES_IN], taken[BYTES_OUT]));
     }
 
     private void sendBatch() throws RefusedException, RequestException {
