@@ -7,7 +7,6 @@ import io.coffer.common.metadata.rate.Rate;
 import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.policy.Principal;
 import io.coffer.gateway.core.sender.Identity;
 import java.io.InterruptedIOException;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Charges one request to its payer: counts it, and delays it and its bytes for rate limits. Used by the request's thread. */
 public final class Charge {
     private final Metering metering;
-    private final Exchange exchange;
+
     private @Nullable Payer payer;
     private Meter meter = Meter.NONE;
     private RequestClass kind = RequestClass.READ;
@@ -38,10 +37,19 @@ public final class Charge {
         default void reclaim() throws RequestException {}
     }
 
-    private record Payer(Identity sender, @Nullable Bucket bucket, AccountId account, String tenant) {
+    /** @param holders is filled at its first use */
+    private record Payer(
+            Identity sender, @Nullable Bucket bucket, AccountId account, String tenant, List<String> holders) {
+        Payer(Identity sender, @Nullable Bucket bucket, AccountId account, String tenant) {
+            this(sender, bucket, account, tenant, new ArrayList<>());
+        }
+
         /** The narrowest holder comes first, so that its waiting requests stay out of the queues of the wider ones. */
-        List<String> holders() {
-            List<String> holders = new ArrayList<>(4);
+        @Override
+        public List<String> holders() {
+            if (!holders.isEmpty()) {
+                return holders;
+            }
             if (sender instanceof Identity.Signed signed) {
                 // A session of a role counts for the user who has assumed it.
                 holders.add(Subjects.ofEntity(
@@ -58,8 +66,7 @@ public final class Charge {
         }
     }
 
-    Charge(Metering metering, Exchange exchange) {
-        this.exchange = exchange;
+    Charge(Metering metering) {
         this.metering = metering;
     }
 
@@ -221,10 +228,6 @@ public final class Charge {
             } catch (RequestException waitedTooLong) {
                 // The holders of the turns may be waiting for a failed node.
                 takesTurns = false;
-            }
-            if (turn != null) {
-                // Requests that never block would otherwise queue at the event loop, which knows no tenants.
-                exchange.awaitEventLoop();
             }
         }
     }

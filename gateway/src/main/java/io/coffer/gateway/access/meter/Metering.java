@@ -20,6 +20,6 @@ public record Metering(
     public static final Duration PATIENCE = Duration.ofSeconds(20);
 
     public MeteredExchange open(Exchange exchange) {
-        return new MeteredExchange(exchange, new Charge(this, exchange));
+        return new MeteredExchange(exchange, new Charge(this));
     }
 }

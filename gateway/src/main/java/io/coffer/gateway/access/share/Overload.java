@@ -9,6 +9,7 @@ import io.coffer.gateway.core.error.RequestException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,12 @@ public final class Overload implements Measured {
     private static final double BEGINS_AT_LOAD = 0.9;
     private static final double ENDS_AT_LOAD = 0.7;
     private static final long SAMPLE_NANOS = Duration.ofSeconds(1).toNanos();
-    private static final int TURNS_PER_PROCESSOR = 8;
+
+    /** Fewer turns are fairer to small clients, but shrink the batches of commits. */
+    private static final int TURNS_PER_PROCESSOR = 32;
+
+    /** Turns cost throughput, which an occasional request of a second tenant does not justify. */
+    private static final int RIVAL_REQUESTS_PER_SAMPLE = 20;
 
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
@@ -30,6 +36,11 @@ public final class Overload implements Measured {
     private final AtomicLong sampledNanos;
     private volatile String sampler = "";
     private volatile boolean overloaded;
+
+    /** The requests of other tenants than the sampler since its sample. */
+    private final LongAdder rivalRequests = new LongAdder();
+
+    private volatile boolean hadRivals;
 
     /** @param load the busy fraction of the processors since the last call */
     public Overload(int turnsPerTenant, DoubleSupplier load, Ticker ticker) {
@@ -60,16 +71,21 @@ public final class Overload implements Measured {
                 : null;
     }
 
-    /** No tenant takes two samples in a row, so an overload ends when one tenant is left. */
+    /** No tenant takes two samples in a row, so rivals in both mean that at least two tenants are busy. */
     private boolean isOverloaded(String tenant) {
         boolean other = !tenant.equals(sampler);
         if (!other && !overloaded) {
             return false;
         }
+        if (other) {
+            rivalRequests.increment();
+        }
         long now = ticker.nanos();
         long sampled = sampledNanos.get();
         if (other && now - sampled >= SAMPLE_NANOS && sampledNanos.compareAndSet(sampled, now)) {
-            overloaded = !sampler.isEmpty() && load.getAsDouble() >= (overloaded ? ENDS_AT_LOAD : BEGINS_AT_LOAD);
+            boolean hasRivals = rivalRequests.sumThenReset() >= RIVAL_REQUESTS_PER_SAMPLE && !sampler.isEmpty();
+            overloaded = hasRivals && hadRivals && load.getAsDouble() >= (overloaded ? ENDS_AT_LOAD : BEGINS_AT_LOAD);
+            hadRivals = hasRivals;
             sampler = tenant;
         } else if (now - sampled >= 3 * SAMPLE_NANOS) {
             overloaded = false;

@@ -8,11 +8,6 @@ public interface DelegatingExchange extends Exchange {
     Exchange exchange();
 
     @Override
-    default void awaitEventLoop() {
-        exchange().awaitEventLoop();
-    }
-
-    @Override
     default RequestHead head() {
         return exchange().head();
     }

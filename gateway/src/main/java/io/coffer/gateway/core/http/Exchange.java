@@ -14,9 +14,6 @@ public interface Exchange {
 
     BodyTransfer transfer();
 
-    /** Waits until the connection's event loop has done the work that is queued now. */
-    default void awaitEventLoop() {}
-
     /** Sends a whole response, head and body in one write. For a HEAD request give the body's length by {@link #respondHead}. */
     void respond(ResponseHead head, ByteBuffer body) throws IOException;
 

@@ -3,7 +3,6 @@ package io.coffer.gateway.core.http;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -93,14 +92,6 @@ final class HttpExchange implements Exchange, Runnable {
     @Override
     public BodyTransfer transfer() {
         return body;
-    }
-
-    @Override
-    public void awaitEventLoop() {
-        Semaphore reached = new Semaphore(0);
-        if (connection.execute(reached::release)) {
-            reached.acquireUninterruptibly();
-        }
     }
 
     @Override

@@ -15,11 +15,11 @@ final class OverloadTest {
     private volatile double load = 1;
     private final Overload overload = new Overload(1, () -> load, () -> seconds * 1_000_000_000);
 
-    /** Sends a request of each tenant in each of five seconds, and tells whether the last one needed a turn. */
+    /** Sends a hundred requests of each tenant in each of five seconds, and tells whether the last one needed a turn. */
     private boolean needTurns(String... tenants) throws RequestException {
         boolean needed = false;
-        for (int i = 0; i < 5; i++) {
-            seconds = seconds + 1;
+        for (int i = 0; i < 500; i++) {
+            seconds = seconds + (i % 100 == 0 ? 1 : 0);
             for (String tenant : tenants) {
                 try (Turns.Turn turn = overload.enter(ACCOUNT, tenant)) {
                     needed = turn != null;
@@ -36,6 +36,14 @@ final class OverloadTest {
         assertThat(needTurns("a")).isFalse();
         load = 0.5;
         assertThat(needTurns("a", "b")).isFalse();
+    }
+
+    @Test
+    void anOccasionalRequestOfASecondTenantIsNoOverload() throws RequestException {
+        for (int i = 0; i < 1000; i++) {
+            seconds = i / 100;
+            assertThat(overload.enter(ACCOUNT, i % 50 == 7 ? "b" : "a")).isNull();
+        }
     }
 
     @Test
