@@ -7,6 +7,7 @@ import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
+import org.rocksdb.IndexType;
 import org.rocksdb.Options;
 import org.rocksdb.TablePropertiesCollectorFactory;
 
@@ -46,6 +47,10 @@ final class FamilyOptions implements AutoCloseable {
     ColumnFamilyOptions of(Family family) {
         BlockBasedTableConfig table = new BlockBasedTableConfig()
                 .setBlockCache(resources.cache())
+                // A whole index or filter grows with its file, and each cache miss would read all of it.
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPartitionFilters(true)
+                .setPinTopLevelIndexAndFilter(true)
                 .setCacheIndexAndFilterBlocks(true)
                 .setCacheIndexAndFilterBlocksWithHighPriority(true)
                 .setPinL0FilterAndIndexBlocksInCache(true)

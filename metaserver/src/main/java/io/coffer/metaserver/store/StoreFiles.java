@@ -12,6 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
@@ -68,7 +70,10 @@ public final class StoreFiles {
     }
 
     private static void verifyTable(String path) throws IOException {
-        try (Options options = new Options();
+        // verifyChecksum skips the partitions of the filter. With a filter policy, opening reads and verifies them.
+        try (BloomFilter filter = new BloomFilter();
+                Options options =
+                        new Options().setTableFormatConfig(new BlockBasedTableConfig().setFilterPolicy(filter));
                 SstFileReader table = new SstFileReader(options)) {
             table.open(path);
             table.verifyChecksum();
