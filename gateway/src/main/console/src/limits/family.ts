@@ -31,7 +31,7 @@ export interface Field {
 export interface Meter extends Field {
   used: Extract<keyof Limits, `used${string}`>;
   format: (value: number) => string;
-  /** Of its column in the list, in pixels. */
+  /** The width of its column in the list, in pixels. */
   width: number;
 }
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** What {@code coffer admin} can do something with: a command with subcommands, which by default asks for one of them. */
+/** A noun of {@code coffer admin}: a command with subcommands, which by default asks for one of them. */
 abstract class Noun implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
