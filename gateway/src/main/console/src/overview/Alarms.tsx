@@ -23,6 +23,7 @@ const PAGES: Partial<Record<Alarm["kind"], typeof HARDWARE>> = {
   CERTIFICATE_EXPIRED: CERTIFICATES,
   CERTIFICATE_EXPIRING: CERTIFICATES,
   JOB_FAILING: JOBS,
+  JOB_LATE: JOBS,
   QUOTA_NEARLY_FULL: { label: t.open.quotas, path: "/quotas" },
   ROOT_KEY_UNUSABLE: JOBS,
   UPGRADE_UNFINISHED: { label: t.open.upgrade, path: "/system/upgrade" },

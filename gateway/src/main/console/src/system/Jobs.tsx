@@ -4,7 +4,7 @@ import { Link } from "react-router";
 import { admin, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { isSingle } from "../hardware/inventory";
-import { count, percent } from "../language/format";
+import { count, duration, percent } from "../language/format";
 import { useSession } from "../session/useSession";
 import { AsCommand, shell } from "../ui/Command";
 import { DataTable } from "../ui/DataTable";
@@ -32,9 +32,14 @@ const STATES: [state: string, tone: Tone, label: string][] = [
 
 const rank = (job: { state: string }) => STATES.findIndex(([state]) => state === job.state);
 
-function JobState({ of }: { of: { state: string } }) {
+function JobState({ of }: { of: { state: string; lateSeconds: number } }) {
   const [, tone = "neutral", label = of.state] = STATES[rank(of)] ?? [];
-  return <State tone={tone}>{label}</State>;
+  return (
+    <>
+      <State tone={tone}>{label}</State>
+      {of.lateSeconds > 0 && <Text size="xs">{t.lateBy(duration(of.lateSeconds))}</Text>}
+    </>
+  );
 }
 
 export function Jobs() {
@@ -49,7 +54,7 @@ export function Jobs() {
       </Text>
       <DataTable
         label={t.jobs}
-        rows={rowsOf(query, ({ items }) => items.toSorted((a, b) => rank(a) - rank(b)))}
+        rows={rowsOf(query, ({ items }) => items.toSorted((a, b) => rank(a) - rank(b) || b.lateSeconds - a.lateSeconds))}
         rowKey={(job) => job.name}
         empty={<Empty icon={ListChecks} title={t.noJobs} />}
         columns={[

@@ -43,6 +43,7 @@ export const de: typeof en = {
     ORPHANS_HELD: "Verwaiste Chunks zurückgehalten",
     QUOTA_NEARLY_FULL: "Kontingent fast voll",
     CERTIFICATE_EXPIRING: "Zertifikat läuft bald ab",
+    JOB_LATE: "Job im Verzug",
     JOB_FAILING: "Job schlägt fehl",
     UPGRADE_UNFINISHED: "Upgrade nicht abgeschlossen",
   },

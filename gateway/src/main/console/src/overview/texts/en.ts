@@ -42,6 +42,7 @@ export const en = {
     ORPHANS_HELD: "Orphan chunks held",
     QUOTA_NEARLY_FULL: "Quota nearly full",
     CERTIFICATE_EXPIRING: "Certificate expires soon",
+    JOB_LATE: "Job late",
     JOB_FAILING: "Job failing",
     UPGRADE_UNFINISHED: "Upgrade unfinished",
   },

@@ -43,6 +43,7 @@ export const de: typeof en = {
     "Hintergrundjobs. Ein ruhender Job meldet sich alle zehn Minuten und kann seit der letzten Meldung gelaufen sein.",
   noJobs: "Keine Jobs",
   progress: "Fortschritt",
+  lateBy: (time) => `${time} im Verzug`,
   lastRun: "Letzter Lauf",
   lastError: "Letzter Fehler",
   lastErrorTime: "Zeit des Fehlers",

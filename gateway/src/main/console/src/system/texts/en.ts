@@ -40,6 +40,7 @@ export const en = {
   jobsText: "Background jobs. An idle job reports every ten minutes, so it may have run since its last report.",
   noJobs: "No jobs",
   progress: "Progress",
+  lateBy: (time: string) => `${time} late`,
   lastRun: "Last run",
   lastError: "Last error",
   lastErrorTime: "Time of the error",

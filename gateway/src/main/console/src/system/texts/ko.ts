@@ -40,6 +40,7 @@ export const ko: typeof en = {
   jobsText: "백그라운드 작업입니다. 대기 중인 작업은 10분마다 보고하므로 마지막 보고 이후에 실행되었을 수 있습니다.",
   noJobs: "작업이 없습니다",
   progress: "진행률",
+  lateBy: (time) => `${time} 지연`,
   lastRun: "마지막 실행",
   lastError: "마지막 오류",
   lastErrorTime: "오류 시각",

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.coffer.common.id.GroupId;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -26,6 +27,10 @@ public final class Job {
     Resumable resumable;
 
     Supplier<Amount> progress = () -> Amount.UNKNOWN;
+
+    @Nullable
+    Callable<Duration> lateness;
+
     LongSupplier units = () -> 0;
     long unitsPerSecond = Long.MAX_VALUE;
     IntSupplier restFactor = () -> 0;
@@ -117,6 +122,17 @@ public final class Job {
     @CanIgnoreReturnValue
     public Job reporting(Supplier<Amount> amount) {
         progress = amount;
+        return this;
+    }
+
+    /**
+     * Reports the time by which the job's oldest work is overdue; zero or less means that it is on time. The owner is asked twice a minute on
+     * another thread, also while the job is paused or hangs. The call may query the metadata. Derive the answer from stored times, so that it
+     * survives a restart and a change of leader.
+     */
+    @CanIgnoreReturnValue
+    public Job late(Callable<Duration> overdue) {
+        lateness = overdue;
         return this;
     }
 

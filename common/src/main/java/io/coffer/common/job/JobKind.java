@@ -32,6 +32,7 @@ public enum JobKind {
     GROUP_VERSIONS(Ownership.LEADER, Pause.REFUSED, "", "Raises metadata groups to the cluster version."),
     HISTORY(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the requests and the capacity of each minute."),
     IDENTITY_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Follows changes to keys, users and policies."),
+    JOB_LATENESS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Measures the lateness of the jobs of a process."),
     JOB_REPORTS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the status of the jobs of a process."),
     KEY_USAGE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the last use of access keys."),
     LIFECYCLE(Ownership.LEADER, Pause.ALLOWED, "entries", "Applies the lifecycle rules of buckets."),

@@ -35,7 +35,8 @@ public record JobReport(long millis, List<JobStatus> jobs) {
                             Long.toString(job.progress().total()),
                             Long.toString(job.expectedEndMillis()),
                             Long.toString(job.lastErrorMillis()),
-                            job.lastError()))
+                            job.lastError(),
+                            Long.toString(job.lateSeconds())))
                     .append('\n');
         }
         return text.toString();
@@ -65,7 +66,8 @@ public record JobReport(long millis, List<JobStatus> jobs) {
                         new Job.Amount(Long.parseLong(fields[3]), Long.parseLong(fields[4])),
                         Long.parseLong(fields[5]),
                         Long.parseLong(fields[6]),
-                        fields[7]));
+                        fields[7],
+                        fields.length > FIELDS ? Long.parseLong(fields[8]) : 0));
             }
         }
         return new JobReport(Long.parseLong(lines.getFirst()), jobs);

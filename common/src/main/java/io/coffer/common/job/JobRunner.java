@@ -47,6 +47,7 @@ final class JobRunner {
     private volatile boolean paused;
     private volatile int failuresInARow;
     private volatile long lastRunMillis;
+    private volatile long lateSeconds;
     private volatile Failure lastFailure = new Failure(0, "");
 
     /** Null between two passes. */
@@ -201,6 +202,25 @@ final class JobRunner {
         return job.ledGroups == null || !job.ledGroups.get().isEmpty();
     }
 
+    /** Called by another thread than the job's. The last value stays if the measurement fails. */
+    void measureLateness() throws InterruptedException {
+        try {
+            lateSeconds = job.lateness == null || !isOwner()
+                    ? 0
+                    : Math.max(0, job.lateness.call().toSeconds());
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (Exception e) {
+            LOG.atLevel(e instanceof RuntimeException && !stopping ? Level.ERROR : Level.DEBUG)
+                    .setCause(e)
+                    .log("the lateness of job {} cannot be measured", job.kind.label());
+        }
+    }
+
+    long lateSeconds() {
+        return isOwner() ? lateSeconds : 0;
+    }
+
     boolean isBetweenPasses() {
         return pass == null;
     }
@@ -242,7 +262,8 @@ final class JobRunner {
                 current == null ? Job.Amount.UNKNOWN : current.amount,
                 current != null && state == JobStatus.State.RUNNING ? current.expectedEndMillis : 0,
                 failure.millis,
-                failure.message);
+                failure.message,
+                lateSeconds());
     }
 
     private static Duration shorter(Duration one, Duration other) {

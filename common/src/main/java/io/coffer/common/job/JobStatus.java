@@ -5,6 +5,7 @@ package io.coffer.common.job;
  *
  * @param lastRunMillis when its last step ended
  * @param lastError the last failure since the process started; empty if there was none
+ * @param lateSeconds the time by which its oldest work is overdue
  */
 public record JobStatus(
         JobKind kind,
@@ -13,7 +14,8 @@ public record JobStatus(
         Job.Amount progress,
         long expectedEndMillis,
         long lastErrorMillis,
-        String lastError) {
+        String lastError,
+        long lateSeconds) {
     /** The state of a whole job is the greatest state among its processes. */
     public enum State {
         /** Another process is the leader. */
@@ -28,6 +30,6 @@ public record JobStatus(
 
     /** Times advance in an idle cluster too, so they are no reason to store a report. The first run is one, or a working job shows as never run. */
     JobStatus withoutTimes() {
-        return new JobStatus(kind, state, Long.signum(lastRunMillis), progress, 0, 0, lastError);
+        return new JobStatus(kind, state, Long.signum(lastRunMillis), progress, 0, 0, lastError, lateSeconds);
     }
 }

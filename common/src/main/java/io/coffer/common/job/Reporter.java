@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Stores the report of a process after a job's first run or a change of its state, error or progress, and rarely otherwise. Used by one thread. */
+/** Stores the report of a process after a job's first run or a change of its state, error, progress or lateness, and rarely otherwise. Used by one thread. */
 final class Reporter implements Job.Pass {
     static final Duration CHECK_EVERY = Duration.ofSeconds(5);
 

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Scheduler implements Measured {
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration LATENESS_EVERY = Duration.ofSeconds(30);
 
     private final Ticker ticker;
     private final WallClock clock;
@@ -45,6 +46,10 @@ public final class Scheduler implements Measured {
         MetricSet job = all.labelled("name", runner.job.kind.label());
         job.counter("coffer.job.runs", "Steps of a background job that have run", runner.runs::sum);
         job.counter("coffer.job.failures", "Steps of a background job that have failed", runner.failures::sum);
+        job.gauge(
+                "coffer.job.late.seconds",
+                "The time by which the oldest work of a background job is overdue",
+                runner::lateSeconds);
     }
 
     /** From now on, jobs obey pauses, store their cursors and are reported. Call it before a pausable job is started. */
@@ -52,7 +57,16 @@ public final class Scheduler implements Measured {
         JobStore<?> connected = new JobStore<>(TimedCalls.of(metadata, clock, new SecureRandom(), CALL_TIMEOUT));
         store = connected;
         Reporter reporter = new Reporter(connected, self, this::statuses, ticker, clock);
-        return start(Job.every(JobKind.JOB_REPORTS, Reporter.CHECK_EVERY, reporter));
+        return start(
+                Job.every(JobKind.JOB_REPORTS, Reporter.CHECK_EVERY, reporter),
+                Job.every(JobKind.JOB_LATENESS, LATENESS_EVERY, this::measureLateness)
+                        .firstAfter(Reporter.CHECK_EVERY));
+    }
+
+    void measureLateness() throws InterruptedException {
+        for (JobRunner runner : runners) {
+            runner.measureLateness();
+        }
     }
 
     public Running start(Job... jobs) {

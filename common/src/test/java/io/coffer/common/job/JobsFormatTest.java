@@ -22,10 +22,11 @@ final class JobsFormatTest {
                             new Job.Amount(3, 8),
                             9000,
                             1200,
-                            "no leader"),
-                    new JobStatus(JobKind.RECLAIM, JobStatus.State.STANDBY, 0, Job.Amount.UNKNOWN, 0, 0, "")));
+                            "no leader",
+                            75),
+                    new JobStatus(JobKind.RECLAIM, JobStatus.State.STANDBY, 0, Job.Amount.UNKNOWN, 0, 0, "", 0)));
     private static final String TEXT =
-            "1700\norphan-scan\tRUNNING\t1600\t3\t8\t9000\t1200\tno leader\nreclaim\tSTANDBY\t0\t0\t0\t0\t0\t\n";
+            "1700\norphan-scan\tRUNNING\t1600\t3\t8\t9000\t1200\tno leader\t75\nreclaim\tSTANDBY\t0\t0\t0\t0\t0\t\t0\n";
 
     @Test
     void theValuesHaveTheseNamesAndBytes() throws Exception {
@@ -46,7 +47,7 @@ final class JobsFormatTest {
 
     @Test
     void laterJobsStatesAndFieldsAreSkipped() {
-        String later = TEXT.replace("no leader", "no leader\tmore")
+        String later = TEXT.replace("\t75", "\t75\tmore")
                 + "tiering\tIDLE\t0\t0\t0\t0\t0\t\nrewrap\tDOZING\t0\t0\t0\t0\t0\t\n";
         assertThat(JobReport.decode(later)).isEqualTo(REPORT);
     }

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -46,6 +48,33 @@ final class SchedulerTest {
         assertThat(passes).hasValue(1);
         assertThat(scheduler.statuses()).isEmpty();
         disk.release();
+    }
+
+    @Test
+    void aHangingJobBecomesLateAndAFailedMeasurementKeepsTheValue() throws Exception {
+        AtomicInteger seconds = new AtomicInteger();
+        Job hanging = once(JobKind.REWRAP, () -> {
+                    began.countDown();
+                    new CountDownLatch(1).await();
+                })
+                .late(() -> {
+                    if (seconds.get() == 0) {
+                        throw new JobException("no leader");
+                    }
+                    return Duration.ofSeconds(seconds.get());
+                });
+        List<Long> reported = new ArrayList<>();
+        try (Scheduler.Running _ = scheduler.start(hanging)) {
+            began.await();
+            for (int value : List.of(-5, 70, 0)) {
+                seconds.set(value);
+                scheduler.measureLateness();
+                reported.add(scheduler.statuses().getFirst().lateSeconds());
+            }
+            assertThat(scheduler.metrics().value("coffer.job.late.seconds", "name", "rewrap"))
+                    .isEqualTo(70);
+        }
+        assertThat(reported).containsExactly(0L, 70L, 70L);
     }
 
     @Test

@@ -24,11 +24,19 @@ final class JobCommand extends Noun {
         try (AdminClient client = admin.client()) {
             JsonNode jobs = client.list(Map.of(), "jobs");
             if (!admin.printsJson()) {
-                jobs.forEach(job -> ((ObjectNode) job).put("progress", progress(job)));
+                jobs.forEach(
+                        job -> ((ObjectNode) job).put("progress", progress(job)).put("late", late(job)));
             }
-            admin.print(jobs, List.of("name", "state", "owners", "lastRun", "progress", "expectedEnd", "lastError"));
+            admin.print(
+                    jobs,
+                    List.of("name", "state", "owners", "lastRun", "progress", "expectedEnd", "late", "lastError"));
         }
         return 0;
+    }
+
+    private static String late(JsonNode job) {
+        long minutes = Math.ceilDiv(job.path("lateSeconds").asLong(0), 60);
+        return minutes == 0 ? "" : (minutes < 60 ? "" : minutes / 60 + "h ") + minutes % 60 + "m";
     }
 
     private static String progress(JsonNode job) {
@@ -46,8 +54,8 @@ final class JobCommand extends Noun {
             description = "Show a job, and its status in each process.",
             mixinStandardHelpOptions = true)
     int show(@Parameters(paramLabel = "JOB", description = NAME) String job) throws AdminFailure {
-        List<String> columns =
-                List.of("node", "state", "reported", "lastRun", "done", "total", "expectedEnd", "lastError");
+        List<String> columns = List.of(
+                "node", "state", "reported", "lastRun", "done", "total", "expectedEnd", "lateSeconds", "lastError");
         try (AdminClient client = admin.client()) {
             admin.print(client.get("jobs", job), Map.of("processes", columns));
         }

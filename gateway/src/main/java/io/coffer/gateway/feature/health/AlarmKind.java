@@ -33,6 +33,7 @@ public enum AlarmKind {
     ORPHANS_HELD(Severity.WARNING),
     CERTIFICATE_EXPIRING(Severity.WARNING),
     JOB_FAILING(Severity.WARNING),
+    JOB_LATE(Severity.WARNING),
     UPGRADE_UNFINISHED(Severity.WARNING);
 
     /** How urgent an alarm is. */

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.quota.Quota;
 import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.gateway.store.metadata.QuotaUse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -96,6 +97,17 @@ final class UpkeepAlarms {
         for (JobStatus job : report.jobs()) {
             if (job.state() == JobStatus.State.FAILING) {
                 alarms.add(failing(job, Wording.of(node)).at(node));
+            }
+            long lateHours = Duration.ofSeconds(job.lateSeconds()).toHours();
+            if (lateHours > 0) {
+                alarms.add(AlarmKind.JOB_LATE
+                        .of(
+                                job.kind().label() + " on " + Wording.of(node),
+                                "Its oldest work is overdue by " + Wording.count(lateHours, "hour") + ".",
+                                job.state() == JobStatus.State.PAUSED
+                                        ? "Resume the job."
+                                        : "Check the job's progress and last error, and look for slow disks and overloaded nodes.")
+                        .at(node));
             }
         }
     }

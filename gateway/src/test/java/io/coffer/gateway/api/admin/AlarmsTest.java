@@ -318,6 +318,15 @@ final class AlarmsTest extends AdminFixture {
     }
 
     @Test
+    void aJobIsLateByAnHour() throws Exception {
+        NamedValue.ofText(metadata, ValueNames.JOB_REPORT + GATEWAY)
+                .update(_ -> "1\nrewrap\tPAUSED\t1\t0\t0\t0\t0\t\t3600\npacking\tIDLE\t1\t0\t0\t0\t0\t\t3599\n");
+        expect(AlarmKind.JOB_LATE);
+        assertThat(ok("GET", "/v1/jobs/packing", "").get("lateSeconds").asLong())
+                .isEqualTo(3599);
+    }
+
+    @Test
     void anUpgradeIsUnfinished() {
         assertThat(ok("GET", "/v1/health", "").get("alarms").findValuesAsString("kind"))
                 .contains("UPGRADE_UNFINISHED");

@@ -58,6 +58,9 @@ final class JobOperations {
             @Meaning("Of the current pass; empty if it is unknown.")
             String expectedEnd,
 
+            @Meaning("The time by which its oldest work is overdue; 0 if it is on time.")
+            long lateSeconds,
+
             List<JobProcess> processes) {}
 
     record JobProcess(
@@ -72,7 +75,8 @@ final class JobOperations {
             String lastErrorTime,
             long done,
             long total,
-            String expectedEnd) {}
+            String expectedEnd,
+            long lateSeconds) {}
 
     private record NodeReport(String node, JobReport report) {}
 
@@ -87,7 +91,8 @@ final class JobOperations {
                     Times.textOrNever(status.lastErrorMillis()),
                     status.progress().done(),
                     status.progress().total(),
-                    Times.textOrNever(status.expectedEndMillis()));
+                    Times.textOrNever(status.expectedEndMillis()),
+                    status.lateSeconds());
         }
     }
 
@@ -171,6 +176,7 @@ final class JobOperations {
                 all.stream().mapToLong(one -> one.status().progress().total()).sum(),
                 kind.unit(),
                 paused ? "" : latest(all, JobStatus::expectedEndMillis),
+                all.stream().mapToLong(one -> one.status().lateSeconds()).max().orElse(0),
                 all.stream().map(NodeStatus::toJson).toList());
     }
 
