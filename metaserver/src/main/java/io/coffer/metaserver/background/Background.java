@@ -158,10 +158,11 @@ public final class Background implements Closeable, Measured {
                         busy,
                         pace.disks()));
         Reclaimer reclaimer = new Reclaimer(calls, sideBySide, groups, clock, hold, policies);
+        PartReleaser releaser = new PartReleaser(calls, groups);
         LifecycleEngine lifecycle = new LifecycleEngine(calls, groups, lifecyclePace, tally);
         List<Job> ofBucketGroups = List.of(
-                Job.of(JobKind.RECLAIM, reclaimer, busy, pace.reclaim()),
-                Job.of(JobKind.PART_RELEASE, new PartReleaser(calls, groups), busy, pace.release()),
+                Job.of(JobKind.RECLAIM, reclaimer, busy, pace.reclaim()).late(reclaimer::lateness),
+                Job.of(JobKind.PART_RELEASE, releaser, busy, pace.release()).late(releaser::lateness),
                 Job.of(JobKind.GROUP_VERSIONS, new GroupVersions(calls, groups), busy, pace.volumes()),
                 Job.of(JobKind.LIFECYCLE, lifecycle, lifecyclePace.busyPause(), lifecyclePace.look())
                         .reporting(lifecycle::progress)
@@ -169,7 +170,8 @@ public final class Background implements Closeable, Measured {
         List<Job> jobs = new ArrayList<>();
         ofSystemGroup.forEach(job -> jobs.add(job.forLeaderOf(groups::ledSystemGroup)));
         ofBucketGroups.forEach(job -> jobs.add(job.forLeaderOf(groups::ledBucketGroups)));
-        return new Background(scheduler.start(jobs), deleting, List.of(rebalancer, tally, notes, repair, hold));
+        return new Background(
+                scheduler.start(jobs), deleting, List.of(rebalancer, tally, notes, repair, hold, reclaimer));
     }
 
     /** The scans for orphans delete on the same disks and record their findings in one value, so their steps take turns. */

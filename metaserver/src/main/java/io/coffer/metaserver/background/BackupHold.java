@@ -76,6 +76,12 @@ public final class BackupHold implements Measured {
                 .earliest(group, nowMillis - retention.keepDeleted().toMillis());
     }
 
+    /** The latest time until which a backup can have kept an extent with this due time. Thread-safe. */
+    long latestEnd(GroupId group, long dueMillis) throws MetadataUnavailableException {
+        return dueMillis
+                + (mark(group, dueMillis).isPresent() ? retention.keepDeleted().toMillis() : 0);
+    }
+
     /**
      * Chooses the oldest kept extents whose deletion ends a shortage of space; none if there is no shortage.
      *

@@ -6,6 +6,7 @@ import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.chunk.Deletion;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Volume;
@@ -14,6 +15,7 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,12 +77,17 @@ final class Chunks {
         }
     }
 
-    /** Deletes every member's chunk of these extents, and returns those extents of which none remains. */
-    Set<ExtentId> deleteExtents(Map<ExtentId, Volume> extents) throws InterruptedException {
+    /** Deletes every member's chunk of these extents, except on absent disks. Returns the disks that may still have a chunk, for each extent that has any. */
+    Map<ExtentId, Set<DiskId>> deleteExtents(Map<ExtentId, Volume> extents, ClusterMap map)
+            throws InterruptedException {
         Map<DiskId, Batch> batches = new LinkedHashMap<>();
         extents.forEach((extent, volume) -> add(batches, extent, volume));
         Map<Batch, CompletableFuture<Set<ChunkAddress>>> answers = new LinkedHashMap<>();
-        batches.forEach((disk, batch) -> answers.put(batch, begin(disk, batch)));
+        batches.forEach((disk, batch) -> answers.put(
+                batch,
+                map.answers(new Member.Location(batch.node, disk))
+                        ? begin(disk, batch)
+                        : CompletableFuture.completedFuture(Set.of())));
         try {
             CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new))
                     .get(patience.toMillis(), TimeUnit.MILLISECONDS);
@@ -89,16 +96,18 @@ final class Chunks {
         } catch (ExecutionException e) {
             throw new IllegalStateException("deleting chunks failed with a bug", e);
         }
-        Set<ExtentId> gone = new HashSet<>(extents.keySet());
+        Map<ExtentId, Set<DiskId>> remaining = new HashMap<>();
         answers.forEach((batch, answer) -> {
             Set<ChunkAddress> deleted = answer.getNow(Set.of());
             for (ChunkAddress chunk : batch.chunks) {
                 if (!deleted.contains(chunk) && !batch.left.contains(chunk)) {
-                    gone.remove(chunk.extent());
+                    remaining
+                            .computeIfAbsent(chunk.extent(), _ -> new HashSet<>())
+                            .add(chunk.disk());
                 }
             }
         });
-        return gone;
+        return remaining;
     }
 
     private static void add(Map<DiskId, Batch> batches, ExtentId extent, Volume volume) {

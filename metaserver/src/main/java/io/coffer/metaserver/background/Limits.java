@@ -13,13 +13,13 @@ final class Limits {
     /** Extents deleted by one step of the reclaimer: a few syncs of each disk. Writes to a disk are refused when some thousand changes are under way. */
     static final int RECLAIMED_PER_STEP = 512;
 
-    /** Extents whose members don't answer and that wait for another try, few enough for one query; more are left to the orphan collector. */
-    static final int POSTPONED_EXTENTS = 9000;
+    /** In a large cluster a step takes this many extents for each disk, so that a sync still serves many deletions. */
+    static final int RECLAIMED_PER_DISK = 16;
 
-    /** When a postponed extent is tried again. */
-    static final Duration POSTPONED_FOR = Duration.ofMinutes(10);
+    /** A due deletion or release is late after this time. */
+    static final Duration RECLAIM_DEADLINE = Duration.ofHours(1);
 
-    /** The same while the cluster map shows all members as present. A quick restart never appears on the map, so no return ends this wait. */
+    /** The delay of a failed deletion while the cluster map shows its disk as present. A quick restart never appears on the map, so no return ends this wait. */
     static final Duration BRIEFLY_POSTPONED_FOR = Duration.ofSeconds(30);
 
     /** Volumes whose extents one search looks for. */

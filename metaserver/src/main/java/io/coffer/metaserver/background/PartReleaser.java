@@ -5,6 +5,8 @@ import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.reclaim.ReclaimCommand.ReleaseParts;
+import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import java.time.Duration;
 
 /** Lets the groups release the parts of discarded uploads and assemblies, a bounded number of rows per command. */
 final class PartReleaser implements Step {
@@ -27,5 +29,17 @@ final class PartReleaser implements Step {
             }
         }
         return progress;
+    }
+
+    Duration lateness() throws MetadataUnavailableException, RefusedException, InterruptedException {
+        long waited = 0;
+        for (GroupId group : groups.ledBucketGroups()) {
+            waited = Math.max(
+                    waited,
+                    calls.now()
+                            - calls.ask(group, new ReclaimQuery.GetReclaimBacklog())
+                                    .firstReleaseMillis());
+        }
+        return Duration.ofMillis(waited).minus(Limits.RECLAIM_DEADLINE);
     }
 }

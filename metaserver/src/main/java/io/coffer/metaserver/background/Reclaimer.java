@@ -1,7 +1,9 @@
 package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Step;
@@ -10,13 +12,19 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.WallClock;
+import io.coffer.metaserver.state.StateLimits;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -24,20 +32,21 @@ import java.util.function.Supplier;
  * Gives back the space of extents that nothing references any more: first the chunks on every member, then the row that says so.
  * A crash in between only means that chunks are deleted twice. Extents that the newest backup may name wait for the {@link BackupHold}.
  *
- * <p>An extent with a member that doesn't answer or has failed is tried again later, and as soon as a disk returns, so that the member doesn't
+ * <p>An extent with a member that doesn't answer or has failed joins the {@link PostponedDeletions}, so that the member doesn't
  * keep the others' space. Used by one thread.
  */
-final class Reclaimer implements Step {
+final class Reclaimer implements Step, Measured {
     private final Calls calls;
     private final Chunks chunks;
     private final Groups groups;
     private final WallClock clock;
     private final BackupHold hold;
     private final Supplier<List<String>> policies;
-    private final ReturningDisks returning = ReturningDisks.afterAnyAbsence();
-
-    /** Extents with an absent member, and when to try again; in the order of trying. */
-    private final Map<ExtentId, Long> postponed = new LinkedHashMap<>();
+    private final MetricSet metrics = new MetricSet();
+    private final Map<GroupId, PostponedDeletions> postponed = new ConcurrentHashMap<>();
+    private final UnstoredPostponements unstored = new UnstoredPostponements();
+    private boolean storesPostponed;
+    private int extentsPerStep = Limits.RECLAIMED_PER_STEP;
 
     /** @param policies the names of the configured protection policies */
     Reclaimer(
@@ -53,25 +62,51 @@ final class Reclaimer implements Step {
         this.clock = clock;
         this.hold = hold;
         this.policies = policies;
+        metrics.gauge(
+                "coffer.reclaim.postponed.extents",
+                "Deleted extents that wait for an absent disk, in the groups that this server leads",
+                () -> postponed.values().stream()
+                        .mapToLong(PostponedDeletions::count)
+                        .sum());
     }
 
     @Override
     public Progress run() throws MetadataUnavailableException, RefusedException, InterruptedException {
-        long now = clock.millis();
-        // The second condition is for a clock that was set back.
-        postponed.values().removeIf(until -> until <= now || until > now + Limits.POSTPONED_FOR.toMillis());
-        if (!postponed.isEmpty()) {
+        List<GroupId> led = groups.ledBucketGroups();
+        postponed.keySet().retainAll(led);
+        groups.local().stream().filter(group -> !led.contains(group)).forEach(hold::clear);
+        if (led.isEmpty()) {
+            return Progress.DONE;
+        }
+        storesPostponed = storesPostponed || calls.hasReached(KnownVersions.DISK_FAULTS);
+        if (storesPostponed) {
+            unstored.extents().clear();
+        } else if (!unstored.extents().isEmpty()) {
             readMap();
         }
-        Progress progress = Progress.DONE;
-        for (GroupId group : groups.local()) {
-            if (!groups.leads(group)) {
-                hold.clear(group);
-            } else if (reclaim(group) == Progress.MORE) {
-                progress = Progress.MORE;
+        boolean more = false;
+        for (GroupId group : led) {
+            more |= storesPostponed
+                    && postponedOf(group).retry(page -> delete(group, page, false), this::abandoned) == Progress.MORE;
+            more |= reclaim(group) == Progress.MORE;
+        }
+        return more ? Progress.MORE : Progress.DONE;
+    }
+
+    /** The lateness of the oldest extent that does not wait for a disk. Thread-safe. */
+    Duration lateness() throws MetadataUnavailableException, RefusedException, InterruptedException {
+        long waited = 0;
+        for (GroupId group : groups.ledBucketGroups()) {
+            long due = calls.ask(group, new ReclaimQuery.GetReclaimBacklog()).firstExtentMillis();
+            if (due < clock.millis()) {
+                waited = Math.max(waited, clock.millis() - hold.latestEnd(group, due));
             }
         }
-        return progress;
+        return Duration.ofMillis(waited).minus(Limits.RECLAIM_DEADLINE);
+    }
+
+    private PostponedDeletions postponedOf(GroupId group) {
+        return postponed.computeIfAbsent(group, _ -> new PostponedDeletions(calls, group));
     }
 
     private Progress reclaim(GroupId group)
@@ -79,6 +114,7 @@ final class Reclaimer implements Step {
         long now = Math.max(
                 clock.millis(),
                 calls.ask(group, ReclaimQuery.MeasureQueue.CLOCK).nowMillis());
+        int limit = extentsPerStep;
         OptionalLong mark = hold.mark(group, now);
         List<ExtentSlice> due = due(group, mark.isPresent() ? Math.min(now, mark.getAsLong() - 1) : now);
         if (!due.isEmpty()) {
@@ -86,7 +122,7 @@ final class Reclaimer implements Step {
             if (!hold.mark(group, now).equals(mark)) {
                 return Progress.MORE;
             }
-            delete(group, due);
+            delete(group, due, true);
         } else if (mark.isPresent()) {
             List<ExtentSlice> kept = due(group, now);
             due = kept.isEmpty() ? kept : hold.toGiveUp(kept, readMap(), policies.get(), clock.millis());
@@ -94,28 +130,32 @@ final class Reclaimer implements Step {
                 hold.count(group, mark.getAsLong());
                 return Progress.DONE;
             }
-            delete(group, due);
+            delete(group, due, true);
             hold.gaveUp(group, mark.getAsLong(), due);
         }
         if (mark.isEmpty()) {
             hold.clear(group);
         }
-        return due.size() == Limits.RECLAIMED_PER_STEP ? Progress.MORE : Progress.DONE;
+        return due.size() == limit ? Progress.MORE : Progress.DONE;
     }
 
     /** One step's worth of the extents that are due at a time of the group's queue and not postponed. */
     private List<ExtentSlice> due(GroupId group, long millis)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         return calls
-                .ask(group, new ReclaimQuery.DueExtents(millis, Limits.RECLAIMED_PER_STEP + postponed.size()))
+                .ask(
+                        group,
+                        new ReclaimQuery.DueExtents(
+                                millis, extentsPerStep + unstored.extents().size()))
                 .extents()
                 .stream()
-                .filter(slice -> !postponed.containsKey(slice.extent()))
-                .limit(Limits.RECLAIMED_PER_STEP)
+                .filter(slice -> !unstored.extents().contains(slice.extent()))
+                .limit(extentsPerStep)
                 .toList();
     }
 
-    private void delete(GroupId group, List<ExtentSlice> due)
+    /** Returns the number of extents that are gone. The others are postponed, if they come from the queue. */
+    private int delete(GroupId group, List<ExtentSlice> due, boolean queued)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         ClusterMap map = readMap();
         Map<ExtentId, Volume> volumes = new LinkedHashMap<>();
@@ -126,46 +166,60 @@ final class Reclaimer implements Step {
                 volumes.put(slice.extent(), volume);
             }
         }
-        Set<ExtentId> gone = chunks.deleteExtents(volumes);
-        Predicate<Volume> isUnneeded = UnusedVolumes.unneeded(map, policies.get());
+        Map<ExtentId, Set<DiskId>> remaining = chunks.deleteExtents(volumes, map);
+        Predicate<Volume> isAbandoned = abandoned(map);
         List<ExtentId> forgotten = new ArrayList<>();
+        List<ExtentId> waiting = new ArrayList<>();
         for (ExtentSlice slice : due) {
             Volume volume = volumes.get(slice.extent());
-            // Rows that waited for a lost member would keep an unneeded volume from being deleted.
-            if (volume == null
-                    || gone.contains(slice.extent())
-                    || (hasLostMember(map, volume) && isUnneeded.test(volume))
-                    || !postpone(slice.extent(), map, volume)) {
+            Set<DiskId> disks = remaining.get(slice.extent());
+            if (volume == null || disks == null || isAbandoned.test(volume)) {
+                forgotten.add(slice.extent());
+            } else if (storesPostponed) {
+                postponedOf(group).noteFailure(map, volume, disks);
+                waiting.add(slice.extent());
+            } else if (!unstored.add(slice.extent(), map, volume, clock.millis())) {
                 forgotten.add(slice.extent());
             }
         }
-        if (!forgotten.isEmpty()) {
-            calls.tell(group, new ReclaimCommand.ForgetExtents(forgotten));
+        tell(group, forgotten, ReclaimCommand.ForgetExtents::new);
+        if (queued) {
+            tell(group, waiting, ReclaimCommand.PostponeExtents::new);
+        }
+        return forgotten.size();
+    }
+
+    /** Sends short commands, because requests wait while one is applied. */
+    private void tell(GroupId group, List<ExtentId> extents, Function<List<ExtentId>, ReclaimCommand<?>> command)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        for (int from = 0; from < extents.size(); from += Limits.RECLAIMED_PER_STEP) {
+            calls.tell(
+                    group,
+                    command.apply(extents.subList(from, Math.min(extents.size(), from + Limits.RECLAIMED_PER_STEP))));
         }
     }
 
-    private static boolean hasLostMember(ClusterMap map, Volume volume) {
-        return volume.members().stream().anyMatch(member -> map.isGone(member.location()));
+    /** Rows that waited for a lost member would keep an unneeded volume from being deleted. */
+    private Predicate<Volume> abandoned(ClusterMap map) {
+        return UnusedVolumes.unneeded(map, policies.get())
+                .and(volume -> volume.members().stream().anyMatch(member -> map.isGone(member.location())));
     }
 
-    /** Reads the cluster map, and ends all postponements if a disk has returned. */
     private ClusterMap readMap() throws MetadataUnavailableException, RefusedException, InterruptedException {
         ClusterMap map = calls.map();
-        if (!returning.look(map).isEmpty()) {
-            postponed.clear();
+        if (storesPostponed) {
+            extentsPerStep = Math.clamp(
+                    (long) Limits.RECLAIMED_PER_DISK * map.disks().size(),
+                    Limits.RECLAIMED_PER_STEP,
+                    StateLimits.MAX_EXTENTS);
+        } else {
+            unstored.expire(map, clock.millis());
         }
         return map;
     }
 
-    /** Returns false if too many wait already: what is left of the extent is an orphan from then on. */
-    private boolean postpone(ExtentId extent, ClusterMap map, Volume volume) {
-        if (postponed.size() >= Limits.POSTPONED_EXTENTS) {
-            return false;
-        }
-        boolean seemsComplete = volume.members().stream().allMatch(member -> map.answers(member.location()));
-        postponed.put(
-                extent,
-                clock.millis() + (seemsComplete ? Limits.BRIEFLY_POSTPONED_FOR : Limits.POSTPONED_FOR).toMillis());
-        return true;
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 }

@@ -203,6 +203,7 @@ public final class CallerRights implements ServerInterceptor {
                     PURGE_PARTITION,
                     RAISE_GROUP_VERSION,
                     SET_DISK_SLOW,
+                    POSTPONE_EXTENTS,
                     DELETE_VOLUME -> caller.role() == Node.Role.METASERVER;
             case SET_DOCUMENT -> maySee(caller, command.getSetDocument().getName());
             default -> caller.role() != Node.Role.DATASERVER;

@@ -291,4 +291,20 @@ final class BackupHoldTest {
         assertThat(hold.metrics().value("coffer.backup.kept.bytes")).isEqualTo(kept);
         assertThat(hold.metrics().value("coffer.backup.given.up.bytes")).isEqualTo(givenUp);
     }
+
+    @Test
+    void keptBytesAreNotLateButAnOmittedReleaseIs() throws Exception {
+        put();
+        backUp();
+        put();
+        time.advance(Duration.ofHours(2));
+        assertThat(new PartReleaser(calls, cluster.groups).lateness()).isPositive();
+        release(Duration.ZERO);
+        Reclaimer paused = new Reclaimer(calls, new Chunks(cluster), cluster.groups, time, hold, List::of);
+        time.advance(Duration.ofDays(6));
+        assertThat(paused.lateness()).isNegative();
+        time.advance(Duration.ofDays(2));
+        backUp();
+        assertThat(paused.lateness()).isPositive();
+    }
 }

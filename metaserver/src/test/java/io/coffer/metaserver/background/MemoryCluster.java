@@ -149,6 +149,10 @@ public final class MemoryCluster implements ChunkStores, AutoCloseable {
                 .toList();
     }
 
+    long postponed(GroupId group) {
+        return metadata.ask(group, new ReclaimQuery.GetReclaimBacklog()).postponedExtents();
+    }
+
     HeldOrphans heldOrphans() {
         return metadata.document(ValueNames.HELD_ORPHANS)
                 .map(document -> HeldOrphans.decode(document.value()))

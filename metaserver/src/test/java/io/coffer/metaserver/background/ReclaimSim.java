@@ -203,7 +203,8 @@ final class ReclaimSim {
                 assertThat(waiting(group)).allMatch(slice -> committed.containsKey(slice.extent()));
             }
             assertThat(cluster.groups.all())
-                    .allSatisfy(group -> assertThat(cluster.released(group)).isEmpty());
+                    .allSatisfy(group -> assertThat(cluster.released(group)).isEmpty())
+                    .allSatisfy(group -> assertThat(cluster.postponed(group)).isZero());
         }
 
         private void step() throws InterruptedException {

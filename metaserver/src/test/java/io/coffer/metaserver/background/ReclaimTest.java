@@ -21,6 +21,7 @@ import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.reclaim.ReclaimCommand.ForgetExtents;
+import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -285,5 +286,107 @@ final class ReclaimTest {
         assertThat(releaser.run()).isEqualTo(Step.Progress.MORE);
         assertThat(releaser.run()).isEqualTo(Step.Progress.DONE);
         assertThat(cluster.released(TWO)).hasSize(Limits.RELEASED_PER_STEP + 1);
+    }
+
+    private void remove(int count) {
+        for (int i = 0; i < count; i++) {
+            removed(ONE);
+        }
+        time.advance(Duration.ofMinutes(16));
+    }
+
+    private static void finish(Reclaimer job) throws Exception {
+        while (job.run() == Step.Progress.MORE) {}
+    }
+
+    @Test
+    void aBacklogBehindAnAbsentDiskIsNotReadAndSurvivesARestart() throws Exception {
+        cluster.upgrade();
+        cluster.report(SECOND, Disk.State.FAILED, 1000);
+        remove(9500);
+        finish(reclaimer);
+        time.advance(Duration.ofDays(1));
+        finish(reclaimer);
+        assertThat(cluster.chunks.get(FIRST)).isEmpty();
+        assertThat(reclaimer.metrics().value("coffer.reclaim.postponed.extents"))
+                .isEqualTo(9500);
+        assertThat(reclaimer.lateness()).isNegative();
+        assertThat(metadata.calls(ReclaimQuery.ListPostponed.class)).isEmpty();
+        assertThat(metadata.calls(ReclaimQuery.DueExtents.class))
+                .allMatch(query -> query.limit() == Limits.RECLAIMED_PER_STEP);
+
+        cluster.report(SECOND, Disk.State.HEALTHY, 1000);
+        finish(reclaimer(chunks));
+
+        assertThat(cluster.chunks.get(SECOND)).isEmpty();
+        assertThat(cluster.postponed(ONE)).isZero();
+    }
+
+    @Test
+    void aDiskThatReturnsCatchesUpWhileAnotherMemberStaysAway() throws Exception {
+        cluster.upgrade();
+        cluster.report(SECOND, Disk.State.FAILED, 1000);
+        remove(600);
+        finish(reclaimer);
+        cluster.report(FIRST, Disk.State.FAILED, 1000);
+        remove(600);
+        finish(reclaimer);
+
+        cluster.report(FIRST, Disk.State.HEALTHY, 1000);
+        finish(reclaimer);
+        assertThat(cluster.chunks.get(FIRST)).isEmpty();
+        assertThat(cluster.postponed(ONE)).isEqualTo(1200);
+
+        DiskId spare = new DiskId(new UUID(2, 3));
+        cluster.addDisk(NODE, spare);
+        metadata.given()
+                .volume(new Volume(
+                        VOLUME.id(),
+                        4,
+                        VOLUME.policy(),
+                        VOLUME.scheme(),
+                        VOLUME.state(),
+                        List.of(new Member(NODE, FIRST), new Member(NODE, spare))));
+        finish(reclaimer);
+        assertThat(cluster.postponed(ONE)).as("after the member was replaced").isZero();
+    }
+
+    @Test
+    void aDiskThatFailsUnknownToTheMapIsProbedWithOnePage() throws Exception {
+        cluster.upgrade();
+        cluster.broken.put(SECOND, ChunkError.UNAVAILABLE);
+        remove(1200);
+        finish(reclaimer);
+        time.advance(Limits.BRIEFLY_POSTPONED_FOR);
+        finish(reclaimer);
+        assertThat(metadata.calls(ReclaimQuery.ListPostponed.class)).hasSize(1);
+
+        cluster.broken.clear();
+        time.advance(Limits.BRIEFLY_POSTPONED_FOR);
+        finish(reclaimer);
+        assertThat(cluster.chunks.get(SECOND)).isEmpty();
+    }
+
+    @Test
+    void aStepGrowsWithTheDisksButACommandDoesNot() throws Exception {
+        cluster.upgrade();
+        for (int i = 3; i <= 64; i++) {
+            cluster.addDisk(NODE, new DiskId(new UUID(2, i)));
+        }
+        remove(1600);
+        reclaimer.run();
+        reclaimer.run();
+        assertThat(metadata.calls(ForgetExtents.class))
+                .extracting(command -> command.extents().size())
+                .containsExactly(512, 512, 512);
+    }
+
+    @Test
+    void aReclaimerThatNeverRunsBecomesLate() throws Exception {
+        remove(1);
+        time.advance(Duration.ofHours(3));
+        assertThat(reclaimer.lateness()).isEqualTo(Duration.ofMinutes(121));
+        finish(reclaimer);
+        assertThat(reclaimer.lateness()).isNegative();
     }
 }

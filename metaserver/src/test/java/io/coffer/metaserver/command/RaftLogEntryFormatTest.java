@@ -411,6 +411,8 @@ class RaftLogEntryFormatTest {
                         "b20e0408051002",
                         new VolumeCommand.GiveUpVolume(new VolumeId(5), 2),
                         "8a140408051002",
+                        new ReclaimCommand.PostponeExtents(List.of(new ExtentId(1, 2))),
+                        "b21d140a12090100000000000000110200000000000000",
                         new ReclaimCommand.FenceVolumes(List.of(new VolumeId(5), new VolumeId(6))),
                         "ba0e040a020506")
                 .forEach((command, golden) -> assertThat(
@@ -465,7 +467,7 @@ class RaftLogEntryFormatTest {
                                 + "310 set_disk_draining, 311 set_node_maintenance, "
                                 + "101 open_partition, 102 close_partition, 10"
                                 + "3 reopen_partition, 104 put_object, 105 delete_object, 106 delete_objects, 107 create_upload, 108 "
-                                + "put_part, 109 complete_upload, 110 abort_upload, 111 forget_extents, 112 release_parts, 113 apply_settings, 114 change_version, 120 append_object, 121 compose_object, 122 rename_object, 123 purge_partition, 124 renew_seals, 140 raise_group_version, 150 replace_stand_in, 231 fence_volumes"
+                                + "put_part, 109 complete_upload, 110 abort_upload, 111 forget_extents, 112 release_parts, 113 apply_settings, 114 change_version, 120 append_object, 121 compose_object, 122 rename_object, 123 purge_partition, 124 renew_seals, 140 raise_group_version, 150 replace_stand_in, 231 fence_volumes, 470 postpone_extents"
                                 + ", 342 replace_runs, 343 queue_revisit, 344 finish_revisit, 360 set_quota, 361 charge_bucket, 362 note_charged, 363 request_grant, 364 set_allowance, 380 record_traffic, 381 record_sizes, 382 expire_usage, 450 set_rates");
     }
 

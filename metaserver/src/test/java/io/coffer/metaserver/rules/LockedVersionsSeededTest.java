@@ -345,6 +345,9 @@ class LockedVersionsSeededTest {
                 ReclaimCommand.ForgetExtents.class,
                 () -> new ReclaimCommand.ForgetExtents(
                         locked.stream().map(kept -> kept.extent().extent()).toList()));
+        all.put(
+                ReclaimCommand.PostponeExtents.class,
+                () -> new ReclaimCommand.PostponeExtents(List.of(new ExtentId(1, 2))));
         all.put(ReclaimCommand.FenceVolumes.class, () -> new ReclaimCommand.FenceVolumes(List.of(new VolumeId(99))));
         all.put(ReclaimCommand.ReleaseParts.class, () -> new ReclaimCommand.ReleaseParts(StateLimits.MAX_RELEASED));
         all.put(

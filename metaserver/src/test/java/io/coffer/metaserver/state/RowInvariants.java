@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.UploadId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
@@ -229,6 +230,17 @@ public final class RowInvariants {
         Map<ExtentId, Long> counted = new HashMap<>();
         Set<ExtentId> due = new HashSet<>();
         each(ReclaimRows.DUE_EXTENTS, new byte[] {1}, (row, slice) -> due.add(slice.extent()));
+        Map<VolumeId, Long> postponed = new HashMap<>();
+        each(ReclaimRows.DUE_EXTENTS, new byte[] {7}, (row, slice) -> {
+            assertThat(due.add(slice.extent())).isTrue();
+            postponed.merge(slice.volume(), 1L, Long::sum);
+        });
+        each(
+                ReclaimRows.POSTPONED_COUNTS,
+                new byte[] {8},
+                (row, count) -> assertThat(postponed.remove(ReclaimRows.postponedVolume(row)))
+                        .isEqualTo(count));
+        assertThat(postponed).isEmpty();
         each(ContentRows.EXTENTS, (row, extent) -> {
             ExtentId id = ContentRows.extentId(row);
             if (extent.references() > 0) {

@@ -7,7 +7,7 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.proto.metadata.ReplyMessages;
 import java.util.List;
 
-/** The extents that nothing references. */
+/** The extents that a query has found. */
 public record ExtentsReply(List<ExtentId> extents) implements Reply {
     public ExtentsReply {
         extents = List.copyOf(extents);

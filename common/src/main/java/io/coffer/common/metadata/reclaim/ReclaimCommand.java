@@ -47,4 +47,16 @@ public sealed interface ReclaimCommand<R extends Reply> extends BucketGroupComma
             return new FenceVolumes(Messages.map(m.getVolumesList(), VolumeId::new));
         }
     }
+
+    /** Moves queued extents to the postponed deletions of their volumes, because a member has not deleted its chunk. It can be repeated. */
+    record PostponeExtents(List<ExtentId> extents) implements ReclaimCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getPostponeExtentsBuilder().addAllExtents(Messages.map(extents, IdCodec::encode));
+        }
+
+        public static PostponeExtents fromMessage(ReclaimMessages.PostponeExtents m) {
+            return new PostponeExtents(Messages.map(m.getExtentsList(), IdCodec::extent));
+        }
+    }
 }

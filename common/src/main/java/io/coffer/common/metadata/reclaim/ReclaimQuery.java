@@ -69,4 +69,44 @@ public sealed interface ReclaimQuery<R extends Reply> extends BucketGroupQuery<R
                     m.hasAfter() ? IdCodec.extent(m.getAfter()) : null);
         }
     }
+
+    /** Lists the extents of a volume whose deletion is postponed, in the order of their ids. */
+    record ListPostponed(VolumeId volume, @Nullable ExtentId after, int limit) implements ReclaimQuery<ReclaimReply> {
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            ReclaimMessages.ListPostponed.Builder m =
+                    envelope.getListPostponedBuilder().setVolume(volume.value()).setLimit(limit);
+            if (after != null) {
+                m.setAfter(IdCodec.encode(after));
+            }
+        }
+
+        public static ListPostponed fromMessage(ReclaimMessages.ListPostponed m) {
+            return new ListPostponed(
+                    new VolumeId(m.getVolume()), m.hasAfter() ? IdCodec.extent(m.getAfter()) : null, m.getLimit());
+        }
+    }
+
+    /** Summarises the waiting work. Its cost does not depend on the number of extents. */
+    record GetReclaimBacklog() implements ReclaimQuery<ReclaimBacklog> {
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            envelope.getGetReclaimBacklogBuilder();
+        }
+    }
+
+    /** Lists the group's extents, referenced or not, in an inclusive range of ids. It needs cluster version 6. */
+    record ListExtents(ExtentId first, ExtentId last, int limit) implements ReclaimQuery<ExtentsReply> {
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            envelope.getListExtentsBuilder()
+                    .setFirst(IdCodec.encode(first))
+                    .setLast(IdCodec.encode(last))
+                    .setLimit(limit);
+        }
+
+        public static ListExtents fromMessage(ReclaimMessages.ListExtents m) {
+            return new ListExtents(IdCodec.extent(m.getFirst()), IdCodec.extent(m.getLast()), m.getLimit());
+        }
+    }
 }

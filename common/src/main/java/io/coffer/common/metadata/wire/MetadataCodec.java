@@ -69,6 +69,7 @@ import io.coffer.common.metadata.rate.RateQuery;
 import io.coffer.common.metadata.rate.SetRates;
 import io.coffer.common.metadata.reclaim.ExtentsReply;
 import io.coffer.common.metadata.reclaim.QueueReply;
+import io.coffer.common.metadata.reclaim.ReclaimBacklog;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.reclaim.ReclaimReply;
@@ -183,6 +184,7 @@ public final class MetadataCodec {
             case REPLACE_STAND_IN -> ReplaceStandIn.fromMessage(m.getReplaceStandIn());
             case RENEW_SEALS -> RenewSeals.fromMessage(m.getRenewSeals());
             case FORGET_EXTENTS -> ReclaimCommand.ForgetExtents.fromMessage(m.getForgetExtents());
+            case POSTPONE_EXTENTS -> ReclaimCommand.PostponeExtents.fromMessage(m.getPostponeExtents());
             case FENCE_VOLUMES -> ReclaimCommand.FenceVolumes.fromMessage(m.getFenceVolumes());
             case RELEASE_PARTS -> ReclaimCommand.ReleaseParts.fromMessage(m.getReleaseParts());
             case PUT_ENTITY -> IdentityCommand.PutEntity.fromMessage(m.getPutEntity());
@@ -246,6 +248,9 @@ public final class MetadataCodec {
             case FIND_SEALS -> FindSeals.fromMessage(m.getFindSeals());
             case FIND_UNREFERENCED -> ReclaimQuery.FindUnreferenced.fromMessage(m.getFindUnreferenced());
             case MEASURE_QUEUE -> ReclaimQuery.MeasureQueue.fromMessage(m.getMeasureQueue());
+            case LIST_POSTPONED -> ReclaimQuery.ListPostponed.fromMessage(m.getListPostponed());
+            case GET_RECLAIM_BACKLOG -> new ReclaimQuery.GetReclaimBacklog();
+            case LIST_EXTENTS -> ReclaimQuery.ListExtents.fromMessage(m.getListExtents());
             case FIND_USED_VOLUMES -> ReclaimQuery.FindUsedVolumes.fromMessage(m.getFindUsedVolumes());
             case DUE_EXTENTS -> ReclaimQuery.DueExtents.fromMessage(m.getDueExtents());
             case GET_ENTITIES -> IdentityQuery.GetEntities.fromMessage(m.getGetEntities());
@@ -326,6 +331,7 @@ public final class MetadataCodec {
             case RELEASED -> ReleasedReply.fromMessage(m.getReleased());
             case EXTENTS -> ExtentsReply.fromMessage(m.getExtents());
             case QUEUE -> QueueReply.fromMessage(m.getQueue());
+            case RECLAIM_BACKLOG -> ReclaimBacklog.fromMessage(m.getReclaimBacklog());
             case USED_VOLUMES -> UsedVolumesReply.fromMessage(m.getUsedVolumes());
             case RECLAIM -> ReclaimReply.fromMessage(m.getReclaim());
             case ENTITIES -> EntitiesReply.fromMessage(m.getEntities());

@@ -5,12 +5,15 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.reclaim.QueueReply;
+import io.coffer.common.metadata.reclaim.ReclaimBacklog;
+import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.Tables;
 import io.coffer.metaserver.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +45,68 @@ public final class ReclaimQueue {
                 ReclaimRows.DUE_EXTENTS,
                 ReclaimRows.dueExtent(due, id),
                 new ExtentSlice(id, volume, owner, extent.length(), 0, extent.length()));
+    }
+
+    /** Moves a queued extent to the postponed deletions of its volume. */
+    public static void postpone(Transaction tx, ExtentId id, StoredExtent extent) {
+        byte[] row = ReclaimRows.dueExtent(extent.dueMillis(), id);
+        ExtentSlice slice = tx.get(ReclaimRows.DUE_EXTENTS, row);
+        if (slice != null) {
+            tx.delete(ReclaimRows.DUE_EXTENTS, row);
+            tx.put(ReclaimRows.DUE_EXTENTS, ReclaimRows.postponed(extent.volume(), id), slice);
+            countPostponed(tx, extent.volume(), 1);
+        }
+    }
+
+    /** Removes a queued or postponed extent. */
+    public static void remove(Transaction tx, ExtentId id, StoredExtent extent) {
+        byte[] postponed = ReclaimRows.postponed(extent.volume(), id);
+        if (tx.get(ReclaimRows.DUE_EXTENTS, postponed) == null) {
+            tx.delete(ReclaimRows.DUE_EXTENTS, ReclaimRows.dueExtent(extent.dueMillis(), id));
+        } else {
+            tx.delete(ReclaimRows.DUE_EXTENTS, postponed);
+            countPostponed(tx, extent.volume(), -1);
+        }
+    }
+
+    private static void countPostponed(Transaction tx, VolumeId volume, int change) {
+        byte[] row = ReclaimRows.postponedCount(volume);
+        long count = Objects.requireNonNullElse(tx.get(ReclaimRows.POSTPONED_COUNTS, row), 0L) + change;
+        if (count == 0) {
+            tx.delete(ReclaimRows.POSTPONED_COUNTS, row);
+        } else {
+            tx.put(ReclaimRows.POSTPONED_COUNTS, row, count);
+        }
+    }
+
+    public static List<ExtentSlice> postponed(Reader reader, VolumeId volume, @Nullable ExtentId after, int limit) {
+        byte[] prefix = ReclaimRows.postponed(volume);
+        byte[] from = after == null ? prefix : Keys.after(ReclaimRows.postponed(volume, after));
+        List<ExtentSlice> page = new ArrayList<>();
+        try (Rows<ExtentSlice> rows = reader.scan(ReclaimRows.DUE_EXTENTS, from, Keys.successor(prefix))) {
+            for (; rows.valid() && page.size() < limit; rows.next()) {
+                page.add(rows.value());
+            }
+        }
+        return page;
+    }
+
+    public static ReclaimBacklog backlog(Reader reader) {
+        List<VolumeId> volumes = new ArrayList<>();
+        long postponed = 0;
+        try (Rows<Long> counts = reader.scanPrefix(ReclaimRows.POSTPONED_COUNTS, ReclaimRows.postponedCounts());
+                Rows<ExtentSlice> extents = extents(reader, Long.MAX_VALUE);
+                Rows<Boolean> releases = releases(reader, Long.MAX_VALUE)) {
+            for (; counts.valid(); counts.next()) {
+                volumes.add(ReclaimRows.postponedVolume(counts.key()));
+                postponed += counts.value();
+            }
+            return new ReclaimBacklog(firstDue(extents), firstDue(releases), volumes, postponed);
+        }
+    }
+
+    private static long firstDue(Rows<?> rows) {
+        return rows.valid() ? ReclaimRows.dueMillis(rows.key()) : Long.MAX_VALUE;
     }
 
     /** The rows of {@link ReclaimRows#DUE_RELEASES} that are due, oldest first. */

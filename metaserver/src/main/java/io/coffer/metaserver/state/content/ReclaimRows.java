@@ -3,6 +3,7 @@ package io.coffer.metaserver.state.content;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.UploadId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.Keys;
@@ -21,6 +22,9 @@ public final class ReclaimRows {
     /** The part of the queue that lists what is to be released; the key says it all. */
     public static final Table<Boolean> DUE_RELEASES = new Table<>(Family.RECLAIM, ScalarRows.PRESENT);
 
+    /** The number of postponed deletions of each volume that has any. The extents themselves are rows of {@link #DUE_EXTENTS}. */
+    public static final Table<Long> POSTPONED_COUNTS = new Table<>(Family.RECLAIM, ScalarRows.NUMBER);
+
     /** No release is due before this many milliseconds since 1970; see {@link ReclaimQueue}. */
     public static final byte[] RELEASES_HEAD = Keys.utf8("releases_head");
 
@@ -38,6 +42,8 @@ public final class ReclaimRows {
 
     private static final byte EXTENTS = 1;
     private static final byte RELEASES = 2;
+    private static final byte POSTPONED = 7;
+    private static final byte POSTPONED_COUNT = 8;
     private static final byte RETIRED_CONTENT = 1;
     private static final byte UPLOAD_PARTS = 2;
     private static final byte ASSEMBLY_PARTS = 3;
@@ -110,5 +116,37 @@ public final class ReclaimRows {
             case CLIENT_TOKEN -> new ReleaseTask.ClientTokenRow(task.getLong(), task.getLong());
             default -> throw new IllegalArgumentException("unknown kind of release: " + kind);
         };
+    }
+
+    /** The prefix of a volume's postponed deletions. */
+    public static byte[] postponed(VolumeId volume) {
+        return ByteBuffer.allocate(1 + Long.BYTES)
+                .put(POSTPONED)
+                .putLong(volume.value())
+                .array();
+    }
+
+    public static byte[] postponed(VolumeId volume, ExtentId extent) {
+        return ByteBuffer.allocate(1 + 3 * Long.BYTES)
+                .put(postponed(volume))
+                .put(ContentRows.extent(extent))
+                .array();
+    }
+
+    /** The prefix of all rows of {@link #POSTPONED_COUNTS}. */
+    public static byte[] postponedCounts() {
+        return new byte[] {POSTPONED_COUNT};
+    }
+
+    public static byte[] postponedCount(VolumeId volume) {
+        return ByteBuffer.allocate(1 + Long.BYTES)
+                .put(POSTPONED_COUNT)
+                .putLong(volume.value())
+                .array();
+    }
+
+    /** The volume in a key of {@link #POSTPONED_COUNTS}. */
+    public static VolumeId postponedVolume(byte[] row) {
+        return new VolumeId(ByteBuffer.wrap(row).getLong(1));
     }
 }

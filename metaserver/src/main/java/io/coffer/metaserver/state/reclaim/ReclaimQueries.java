@@ -31,6 +31,12 @@ public final class ReclaimQueries {
         return switch (query) {
             case ReclaimQuery.FindUnreferenced q -> unreferenced(reader, q);
             case ReclaimQuery.DueExtents q -> due(reader, q);
+            case ReclaimQuery.ListExtents q -> extents(reader, q);
+            case ReclaimQuery.GetReclaimBacklog _ -> ReclaimQueue.backlog(reader);
+            case ReclaimQuery.ListPostponed q -> {
+                checkCount(q.limit());
+                yield new ReclaimReply(ReclaimQueue.postponed(reader, q.volume(), q.after(), q.limit()));
+            }
             case ReclaimQuery.MeasureQueue q ->
                 ReclaimQueue.measure(reader, q.fromMillis(), StateLimits.SCANNED_EXTENTS);
             case ReclaimQuery.FindUsedVolumes q -> usedVolumes(reader, q, StateLimits.SCANNED_EXTENTS);
@@ -46,6 +52,21 @@ public final class ReclaimQueries {
             }
         }
         return new ExtentsReply(unreferenced);
+    }
+
+    private static Reply extents(Reader reader, ReclaimQuery.ListExtents q) throws RefusedException {
+        checkCount(q.limit());
+        if (q.first().compareTo(q.last()) > 0) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "the range of extents ends before its start");
+        }
+        List<ExtentId> found = new ArrayList<>();
+        try (Rows<StoredExtent> rows = reader.scan(
+                ContentRows.EXTENTS, ContentRows.extent(q.first()), Keys.after(ContentRows.extent(q.last())))) {
+            for (; rows.valid() && found.size() < q.limit(); rows.next()) {
+                found.add(ContentRows.extentId(rows.key()));
+            }
+        }
+        return new ExtentsReply(found);
     }
 
     static Reply due(Reader reader, DueExtents q) throws RefusedException {

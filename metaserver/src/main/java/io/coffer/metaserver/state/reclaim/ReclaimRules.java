@@ -38,6 +38,7 @@ import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /** Giving back what is no longer used, a bounded amount per command. */
 public final class ReclaimRules {
@@ -50,6 +51,8 @@ public final class ReclaimRules {
     public Reply apply(Transaction tx, Stamp stamp, ReclaimCommand<?> command) throws RefusedException {
         return switch (command) {
             case ReclaimCommand.ForgetExtents c -> forget(tx, stamp, c);
+            case ReclaimCommand.PostponeExtents c ->
+                dequeue(tx, stamp, c.extents(), (id, extent) -> ReclaimQueue.postpone(tx, id, extent));
             case ReclaimCommand.ReleaseParts c -> release(tx, stamp, c);
             case ReclaimCommand.FenceVolumes c -> {
                 c.volumes().forEach(volume -> VolumeFences.add(tx, volume));
@@ -59,10 +62,20 @@ public final class ReclaimRules {
     }
 
     static Reply forget(Transaction tx, Stamp stamp, ForgetExtents c) throws RefusedException {
-        if (c.extents().size() > StateLimits.MAX_EXTENTS) {
+        return dequeue(tx, stamp, c.extents(), (id, extent) -> {
+            tx.delete(ContentRows.EXTENTS, ContentRows.extent(id));
+            RewriteRows.forget(tx, id);
+            ReclaimQueue.remove(tx, id, extent);
+        });
+    }
+
+    private static Reply dequeue(
+            Transaction tx, Stamp stamp, List<ExtentId> extents, BiConsumer<ExtentId, StoredExtent> removal)
+            throws RefusedException {
+        if (extents.size() > StateLimits.MAX_EXTENTS) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "more than " + StateLimits.MAX_EXTENTS + " extents");
         }
-        for (ExtentId id : c.extents()) {
+        for (ExtentId id : extents) {
             StoredExtent extent = tx.get(ContentRows.EXTENTS, ContentRows.extent(id));
             if (extent == null) {
                 continue;
@@ -70,9 +83,7 @@ public final class ReclaimRules {
             if (extent.references() > 0) {
                 throw new RefusedException(Refusal.INVALID_ARGUMENT, "extent " + id + " is in use");
             }
-            tx.delete(ContentRows.EXTENTS, ContentRows.extent(id));
-            RewriteRows.forget(tx, id);
-            tx.delete(ReclaimRows.DUE_EXTENTS, ReclaimRows.dueExtent(extent.dueMillis(), id));
+            removal.accept(id, extent);
         }
         ReclaimQueue.moveExtents(tx, stamp.nowMillis());
         return Reply.DONE;

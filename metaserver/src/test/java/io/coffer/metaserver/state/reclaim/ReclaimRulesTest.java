@@ -165,4 +165,27 @@ class ReclaimRulesTest {
                 .containsExactly(second);
         assertThat(group.ask(new ReclaimQuery.DueExtents(-5, 10)).extents()).isEmpty();
     }
+
+    @Test
+    void onlyAnUnusedExtentIsPostponedAndItStaysKnownUntilItIsForgotten() throws RefusedException {
+        ExtentSlice extent = group.extent(100);
+        ReclaimCommand.PostponeExtents postpone = new ReclaimCommand.PostponeExtents(List.of(extent.extent()));
+        group.tell(group.putExtents("k", OFF, extent));
+        assertThat(TestGroup.refusal(() -> group.tell(postpone))).isEqualTo(Refusal.INVALID_ARGUMENT);
+        group.tell(TestGroup.delete("k", null, OFF));
+        group.releaseAll();
+
+        group.tell(postpone);
+        group.tell(postpone);
+        group.restart();
+
+        assertThat(group.due()).isEmpty();
+        assertThat(unreferenced(extent)).isEmpty();
+        assertThat(group.ask(new ReclaimQuery.ListPostponed(extent.volume(), null, 9))
+                        .extents())
+                .containsExactly(extent);
+        group.tell(new ReclaimCommand.ForgetExtents(postpone.extents()));
+        assertThat(group.ask(new ReclaimQuery.GetReclaimBacklog()).postponedVolumes())
+                .isEmpty();
+    }
 }
