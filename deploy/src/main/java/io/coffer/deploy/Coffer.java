@@ -30,6 +30,7 @@ public final class Coffer implements Callable<Integer> {
     /** All but {@code admin}, which chooses its own subcommands. */
     private static final List<Class<?>> SUBCOMMANDS = List.of(
             ServerCommand.class,
+            RoleCommands.Combined.class,
             RoleCommands.Gateway.class,
             RoleCommands.Metaserver.class,
             RoleCommands.Dataserver.class,

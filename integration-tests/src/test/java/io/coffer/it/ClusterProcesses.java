@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import tools.jackson.databind.JsonNode;
@@ -58,22 +59,28 @@ public final class ClusterProcesses implements AutoCloseable {
     public static ClusterProcesses start(
             Path directory, Map<String, String> environment, int metaservers, int dataservers, int gateways)
             throws IOException, InterruptedException {
+        return start(
+                directory,
+                environment,
+                gateways,
+                List.of("--metaservers=" + metaservers, "--dataservers=" + dataservers, "--gateways=" + gateways));
+    }
+
+    /** Starts a cluster whose processes are those of {@code coffer node}. */
+    static ClusterProcesses startNodes(Path directory, int nodes, String protection)
+            throws IOException, InterruptedException {
+        return start(directory, Map.of(), nodes, List.of("--nodes=" + nodes, "--protection=" + protection));
+    }
+
+    private static ClusterProcesses start(
+            Path directory, Map<String, String> environment, int gateways, List<String> shape)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(
+                List.of("cluster", "start", "--dir=" + directory, "--s3-port=" + freeRow(2 * gateways)));
+        command.addAll(shape);
         boolean ready = false;
         try {
-            CofferCommand.run(
-                    environment,
-                    "cluster",
-                    "start",
-                    "--dir",
-                    directory.toString(),
-                    "--metaservers",
-                    Integer.toString(metaservers),
-                    "--dataservers",
-                    Integer.toString(dataservers),
-                    "--gateways",
-                    Integer.toString(gateways),
-                    "--s3-port",
-                    Integer.toString(freeRow(2 * gateways)));
+            CofferCommand.run(environment, command.toArray(String[]::new));
             ClusterProcesses cluster = new ClusterProcesses(directory, environment);
             ready = true;
             return cluster;
@@ -137,7 +144,7 @@ public final class ClusterProcesses implements AutoCloseable {
     /** Where the gateways serve S3. */
     public List<URI> gateways() {
         return started.stream()
-                .filter(line -> line.role().equals("gateway"))
+                .filter(line -> line.role().equals("gateway") || line.role().equals("node"))
                 .map(line -> URI.create("http://" + line.address()))
                 .toList();
     }
@@ -224,13 +231,12 @@ public final class ClusterProcesses implements AutoCloseable {
     /** What Prometheus would get from a process, line by line. */
     public List<String> metrics(String name) throws IOException {
         String config = Files.readString(directory.resolve(name).resolve("config.yaml"));
-        String admin = config.lines()
-                .dropWhile(line -> !line.startsWith("admin:"))
-                .skip(1)
+        String admin = Pattern.compile("admin:\\s+(?:address: )?(\\S+)")
+                .matcher(config)
+                .results()
                 .findFirst()
                 .orElseThrow()
-                .replace("address:", "")
-                .strip();
+                .group(1);
         return new String(
                         URI.create("http://" + admin + "/metrics")
                                 .toURL()

@@ -19,6 +19,7 @@ import io.coffer.common.metadata.remote.ClusterMapWatch;
 import io.coffer.common.metadata.remote.Connector;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.rpc.PeerIdentity;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
@@ -381,6 +382,13 @@ public final class MetaServer implements Closeable, Measured {
     public MetadataClient client() {
         ClusterMember joined = cluster;
         return joined == null ? local : joined.client();
+    }
+
+    /** The groups of the cluster for another role of this process, which has its own rights and connections. */
+    public MetadataClient client(PeerIdentity caller, MetadataClient remote) {
+        MetadataClient shortcut = new ShortcutMetadataClient(members, local, remote);
+        return new NeighbourMetadataClient(
+                caller, node -> watch().current().removed().containsKey(node), shortcut, remote);
     }
 
     /** The cluster map of the cluster that was joined, kept up to date. */

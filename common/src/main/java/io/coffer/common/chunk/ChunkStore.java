@@ -43,7 +43,7 @@ public interface ChunkStore {
     void read(ChunkAddress chunk, long offset, ByteBuffer target) throws ChunkException;
 
     /**
-     * Reads like {@link #read} from a store in another process, but only if that waits for neither the network nor a disk.
+     * Reads like {@link #read}, but only if that waits for neither the network nor a disk.
      *
      * @return false if it would have to wait, or if anything is wrong; the target's position is then where it was
      */

@@ -1,6 +1,7 @@
 package io.coffer.common.config;
 
 import io.coffer.common.config.ConfigNode.Mapping;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -23,10 +24,17 @@ public final class ConfigLoader {
     private ConfigLoader() {}
 
     public static <R extends Record> R load(Class<R> type, ConfigSource source) throws ConfigException {
-        List<ConfigKey> keys = ConfigSchema.of(type).keys();
+        return load(type, source, List.of());
+    }
+
+    /** Loads one of several records that share a source. The keys of the others are accepted and left to them. */
+    public static <R extends Record> R load(Class<R> type, ConfigSource source, List<ConfigKey> others)
+            throws ConfigException {
+        List<ConfigKey> keys = new ArrayList<>(ConfigSchema.of(type).keys());
+        keys.addAll(others);
         refuseUnknownVariables(keys, source);
         Mapping file = YamlReader.read(source.name(), source.yaml());
-        return new RecordBinder(source.name(), source.environment()).bind(type, file);
+        return new RecordBinder(source.name(), source.environment(), others).bind(type, file);
     }
 
     private static void refuseUnknownVariables(List<ConfigKey> keys, ConfigSource source) throws ConfigException {

@@ -17,13 +17,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Puts nodes and variables into records. */
 final class RecordBinder {
+    private static final Pattern NAME_END = Pattern.compile("[.\\[]");
+
     private final String file;
     private final Map<String, String> environment;
 
     /** The paths of the keys that tables list. */
     private final List<String> tabled = new ArrayList<>();
 
-    RecordBinder(String file, Map<String, String> environment) {
+    /** The keys of other records in the same file. */
+    private final List<ConfigKey> others;
+
+    RecordBinder(String file, Map<String, String> environment, List<ConfigKey> others) {
+        this.others = others;
         this.file = file;
         this.environment = environment;
     }
@@ -108,12 +114,18 @@ final class RecordBinder {
                 .filter(path -> path.startsWith(section))
                 .map(path -> section.isEmpty() ? path.substring(0, path.indexOf('.')) : path)
                 .forEach(known::add);
+        List<String> own = List.copyOf(known);
+        others.stream()
+                .map(ConfigKey::path)
+                .filter(path -> path.startsWith(section))
+                .map(path -> section + NAME_END.split(path.substring(section.length()), 2)[0])
+                .forEach(known::add);
         for (Map.Entry<String, ConfigNode> entry : entries.entrySet()) {
             String path = section + entry.getKey();
             if (!known.contains(path)) {
                 throw refusal(entry.getValue(), "unknown key " + path + Nearest.hint(path, known));
             }
-            if (section.isEmpty() && !components.contains(path)) {
+            if (section.isEmpty() && own.contains(path) && !components.contains(path)) {
                 refuseUnknown(List.of(), entries(entry.getValue(), new Section(path + ".", "")), path + ".");
             }
         }

@@ -117,6 +117,18 @@ public final class InProcessChunkStore implements OwnChunks, AutoCloseable {
         target.position(target.limit());
     }
 
+    @Override
+    public boolean readCached(ChunkAddress chunk, long offset, ByteBuffer target) {
+        int start = target.position();
+        try {
+            return store.tryRead(chunk, offset, target);
+        } catch (ChunkException e) {
+            // The caller's next step is a full read, which reports it.
+            target.position(start);
+            return false;
+        }
+    }
+
     private PooledBuffer read(ChunkAddress chunk, long offset, int bytes, PooledBuffer piece) throws ChunkException {
         boolean filled = false;
         try {

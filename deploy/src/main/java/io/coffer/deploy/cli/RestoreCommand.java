@@ -9,6 +9,7 @@ import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.unit.Durations;
 import io.coffer.deploy.backup.RestoreOptions;
 import io.coffer.deploy.backup.RestoreSource;
+import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.MetaserverConfig;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.config.StartException;
@@ -57,6 +58,9 @@ public final class RestoreCommand implements Callable<Integer> {
                     "Instead of DIR: the configuration of the store, or of the metaserver that receives a cluster's metadata.")
     private @Nullable String config;
 
+    @Option(names = "--node", description = "The configuration is that of 'coffer node'.")
+    private boolean ofNode;
+
     @Option(
             names = "--wait",
             paramLabel = "TIME",
@@ -74,7 +78,10 @@ public final class RestoreCommand implements Callable<Integer> {
                 new StoreRestore(
                                 config == null
                                         ? directories
-                                        : load(ServerConfig.class, config, "a store of one process")
+                                        : load(
+                                                        file -> ConfigLoader.load(ServerConfig.class, file),
+                                                        config,
+                                                        "a store of one process")
                                                 .directories(),
                                 source)
                         .run();
@@ -82,7 +89,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 throw new BackupException(
                         "the backup is of a cluster: give the configuration of a metaserver with --config, and no directories");
             } else {
-                MetaserverConfig metaserver = load(MetaserverConfig.class, config, "a cluster's metaservers");
+                MetaserverConfig metaserver = load(this::metaserver, config, "a cluster's metaservers");
                 new ClusterRestore(metaserver, source, atMost).run();
                 source.tell("Start " + metaserver.node().name()
                         + " and the gateways. Other metaservers join it with empty directories and new tokens.");
@@ -112,9 +119,18 @@ public final class RestoreCommand implements Callable<Integer> {
         }
     }
 
-    private static <C extends Record> C load(Class<C> type, String file, String of) throws BackupException {
+    private MetaserverConfig metaserver(ConfigSource source) throws ConfigException {
+        return ofNode ? CombinedConfig.load(source).metaserver() : ConfigLoader.load(MetaserverConfig.class, source);
+    }
+
+    @FunctionalInterface
+    private interface Loader<C> {
+        C load(ConfigSource source) throws ConfigException;
+    }
+
+    private static <C> C load(Loader<C> loader, String file, String of) throws BackupException {
         try {
-            return ConfigLoader.load(type, ConfigSource.ofFile(file, System.getenv(), ServerCommand.OTHER_VARIABLES));
+            return loader.load(ConfigSource.ofFile(file, System.getenv(), ServerCommand.OTHER_VARIABLES));
         } catch (ConfigException | IllegalArgumentException e) {
             throw new BackupException("the backup is of " + of + ", and needs such a configuration: " + e.getMessage());
         }

@@ -3,13 +3,13 @@ package io.coffer.deploy.cli;
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
-import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.time.WallClock;
+import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.DataserverConfig;
 import io.coffer.deploy.config.GatewayConfig;
 import io.coffer.deploy.config.MetaserverConfig;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.node.CombinedProcess;
 import io.coffer.deploy.node.DataserverProcess;
 import io.coffer.deploy.node.GatewayProcess;
 import io.coffer.deploy.node.MetaserverProcess;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code coffer metaserver}, {@code dataserver} and {@code gateway}: one process of a cluster, until it is told to stop. */
+/** {@code coffer node}, {@code metaserver}, {@code dataserver} and {@code gateway}: one process of a cluster, until it is told to stop. */
 public final class RoleCommands {
     private static final int DONE = 0;
     private static final int FAILED = 1;
@@ -34,7 +34,7 @@ public final class RoleCommands {
 
     private RoleCommands() {}
 
-    /** What the three share. */
+    /** The steps that all of them share. */
     abstract static class Role<C extends Record, P extends RoleProcess> implements Callable<Integer> {
         private final Class<C> type;
 
@@ -54,9 +54,12 @@ public final class RoleCommands {
         /** Applies changes of the configuration file until the process ends, if the role can do so. */
         void follow(String file, C started, P process) throws InterruptedException {}
 
+        C load(ConfigSource source) throws ConfigException {
+            return ConfigLoader.load(type, source);
+        }
+
         final C load() throws ConfigException {
-            return ConfigLoader.load(
-                    type,
+            return load(
                     file == null
                             ? ConfigSource.ofEnvironment(System.getenv(), ServerCommand.OTHER_VARIABLES)
                             : ConfigSource.ofFile(file, System.getenv(), ServerCommand.OTHER_VARIABLES));
@@ -87,14 +90,65 @@ public final class RoleCommands {
                 signal.awaitEnd();
                 return DONE;
             } catch (StartException | IOException e) {
-                if (e.getCause() instanceof RefusedException refused && refused.refusal() == Refusal.NODE_REMOVED) {
-                    // Heard before the first heartbeat was answered.
-                    removal.tell(refused.detail());
+                if (removal.tellIfCauseOf(e)) {
                     return RemovedNodeExit.EXIT_CODE;
                 }
                 System.err.println("coffer: " + e.getMessage());
                 return FAILED;
             }
+        }
+    }
+
+    private static void showMadeCredentials(MetaserverConfig config, MetaserverProcess process) {
+        process.madeCredentials()
+                .ifPresent(root -> root.introduction(
+                                new File(config.node().directory(), "keys/root"),
+                                "coffer admin token create, with which other nodes join")
+                        .forEach(System.out::println));
+    }
+
+    private static void followDisks(AddedDisks added, AddedDisks.Target target) throws InterruptedException {
+        while (true) {
+            Thread.sleep(AddedDisks.PERIOD);
+            added.look(target);
+        }
+    }
+
+    /** {@code coffer node}. */
+    @Command(
+            name = "node",
+            description =
+                    "Run a host's roles of a cluster in one process. It prints a line that begins with 'ready' when all can serve.",
+            mixinStandardHelpOptions = true)
+    public static final class Combined extends Role<CombinedConfig, CombinedProcess> {
+        public Combined() {
+            super(CombinedConfig.class);
+        }
+
+        @Override
+        CombinedConfig load(ConfigSource source) throws ConfigException {
+            return CombinedConfig.load(source);
+        }
+
+        @Override
+        CombinedProcess start(CombinedConfig config, ProcessEnvironment environment)
+                throws StartException, IOException, InterruptedException {
+            return CombinedProcess.start(config, environment, (role, process) -> {
+                if (process instanceof MetaserverProcess metaserver) {
+                    showMadeCredentials(config.metaserver(), metaserver);
+                }
+                System.out.println("started " + role + ": " + process.endpoints());
+            });
+        }
+
+        @Override
+        void follow(String file, CombinedConfig started, CombinedProcess process) throws InterruptedException {
+            followDisks(
+                    new AddedDisks(
+                            file,
+                            started.dataserver().disks(),
+                            () -> load().dataserver().disks()),
+                    process::add);
         }
     }
 
@@ -112,11 +166,7 @@ public final class RoleCommands {
         MetaserverProcess start(MetaserverConfig config, ProcessEnvironment environment)
                 throws StartException, IOException, InterruptedException {
             MetaserverProcess process = MetaserverProcess.start(config, environment);
-            process.madeCredentials()
-                    .ifPresent(root -> root.introduction(
-                                    new File(config.node().directory(), "keys/root"),
-                                    "coffer admin token create, with which other nodes join")
-                            .forEach(System.out::println));
+            showMadeCredentials(config, process);
             return process;
         }
     }
@@ -139,11 +189,7 @@ public final class RoleCommands {
 
         @Override
         void follow(String file, DataserverConfig started, DataserverProcess process) throws InterruptedException {
-            AddedDisks added = new AddedDisks(file, started.disks(), () -> load().disks());
-            while (true) {
-                Thread.sleep(AddedDisks.PERIOD);
-                added.look(process::add);
-            }
+            followDisks(new AddedDisks(file, started.disks(), () -> load().disks()), process::add);
         }
     }
 

@@ -31,9 +31,7 @@ public record NodeConfig(
 
     public NodeConfig {
         metaservers = List.copyOf(metaservers);
-        if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("name must have 1 to 63 letters, digits, '.' or '-': '" + name + "'");
-        }
+        checkName("name", name);
         if (!LOCATION.matcher(location).matches()) {
             throw new IllegalArgumentException("location must be site/rack/host: '" + location + "'");
         }
@@ -43,6 +41,13 @@ public record NodeConfig(
         if (!token.isEmpty() && !tokenFile.isEmpty()) {
             throw new IllegalArgumentException("give token or token-file, not both");
         }
+    }
+
+    static String checkName(String key, String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException(key + " must have 1 to 63 letters, digits, '.' or '-': '" + name + "'");
+        }
+        return name;
     }
 
     /** The process' directory, whether it exists or not. */

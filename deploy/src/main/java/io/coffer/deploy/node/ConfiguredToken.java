@@ -70,7 +70,7 @@ final class ConfiguredToken {
         LOG.warn("{}", conflict);
     }
 
-    private static boolean isForeign(NodeConfig config, NodeIdentity identity) {
+    static boolean isForeign(NodeConfig config, NodeIdentity identity) {
         try {
             return read(config)
                     .filter(token -> !token.isFrom(identity.authority()))

@@ -66,7 +66,7 @@ public final class DataserverProcess implements RoleProcess {
                     config.tracing(), "coffer-dataserver", config.node().name()));
             String host = config.chunks().reachedAt().host();
             JoinedNode node = resources.add(
-                    JoinedNode.join(config.node(), Node.Role.DATASERVER, List.of(host), environment.clock(), random));
+                    JoinedNode.join(config.node(), Node.Role.DATASERVER, List.of(host), environment, random));
             RemoteMetadataClient metadata = resources.add(new RemoteMetadataClient(
                     node.connector(), node.seeds(), RemoteMetadataClient.Settings.DEFAULT, Ticker.SYSTEM));
             node.follow(metadata.watch()::current);
@@ -93,6 +93,7 @@ public final class DataserverProcess implements RoleProcess {
             metadata.watch().listen(next -> server.dismiss(next.removed().keySet()));
             server.dismiss(metadata.watch().current().removed().keySet());
             resources.add(() -> server.drain(DRAIN_TIMEOUT));
+            resources.add(environment.local().offer(node, data.chunks()));
             resources
                     .add(HeartbeatSender.start(
                             metadata,

@@ -51,8 +51,8 @@ public final class GatewayProcess implements RoleProcess {
             resources.add(TraceSender.start(
                     config.tracing(), "coffer-gateway", config.node().name()));
             HostPort reachedAt = new Listen(config.s3().address(), config.advertise()).reachedAt();
-            JoinedNode node = resources.add(JoinedNode.join(
-                    config.node(), Node.Role.GATEWAY, List.of(reachedAt.host()), environment.clock(), random));
+            JoinedNode node = resources.add(
+                    JoinedNode.join(config.node(), Node.Role.GATEWAY, List.of(reachedAt.host()), environment, random));
             // Thread wake-ups dominate a small read, so the same threads serve the client and the metaserver
             // connection.
             EventLoops loops = resources.add(EventLoops.start("s3"));
@@ -68,6 +68,8 @@ public final class GatewayProcess implements RoleProcess {
             resources
                     .add(HeartbeatSender.start(metadata, node.identity().node(), List::of, clock, end))
                     .awaitAnswer();
+            LocalRoles local = environment.local();
+            local.joined(node, metadata);
             Supplier<ClusterMap> map = metadata.watch()::current;
             RemoteChunkStores stores = resources.add(node.chunkStores(
                     map,
@@ -75,13 +77,22 @@ public final class GatewayProcess implements RoleProcess {
                     config.readFiles() ? ChunkClientOptions.DEFAULT.readingFiles() : ChunkClientOptions.DEFAULT));
             String policy = StartupRetry.until("no metaserver answers", new DefaultPolicy(metadata)::read);
             requireIntactKey(node, metadata);
-            RoleContext context = node.context(metadata, clock, random, new Scheduler(Ticker.SYSTEM, clock), resources);
+            RoleContext context = node.context(
+                    local.metadata(node.identity(), environment.removal(), metadata),
+                    clock,
+                    random,
+                    new Scheduler(Ticker.SYSTEM, clock),
+                    resources);
             context.metrics().observe(stores);
             context.metrics().observeMap(map);
             GatewayRole role = new GatewayRole(
                     context,
                     config.gateway(),
-                    node.gatewayParts(stores, map, policy, EncryptionRoots.given(config.encryption(), random)),
+                    node.gatewayParts(
+                            local.chunkStores(context.node(), stores),
+                            map,
+                            policy,
+                            EncryptionRoots.given(config.encryption(), random)),
                     new GatewayRole.Health(
                             () -> stopping ? Optional.of("it is about to end") : notReady(map.get()), () -> true));
             RegionCheck.check(Switches.of(config.switches()).get(Switch.REGION), metadata);
@@ -92,9 +103,7 @@ public final class GatewayProcess implements RoleProcess {
                     .listen(new RestoreWatch(
                             node.identity().node(), metadata.watch().current(), end));
             Registration.of(metadata, clock, random).register(node.node(reachedAt.toString(), ""));
-            StartupRetry.until(
-                    "there are no volumes to write to: too few dataservers are there",
-                    () -> notReady(metadata.watch().current()).isEmpty() ? Optional.of(true) : Optional.empty());
+            awaitVolumes(map, local.isShared());
             role.logStartNotes();
             started = true;
         } finally {
@@ -107,6 +116,19 @@ public final class GatewayProcess implements RoleProcess {
     public static GatewayProcess start(GatewayConfig config, ProcessEnvironment environment)
             throws StartException, IOException, InterruptedException {
         return new GatewayProcess(config, environment);
+    }
+
+    /** A gateway that shares its process never gives up, because the hosts that have yet to join need the other roles. */
+    private static void awaitVolumes(Supplier<ClusterMap> map, boolean sharesProcess)
+            throws StartException, InterruptedException {
+        String failure = "there are no volumes to write to: too few dataservers are there";
+        StartupRetry.Attempt<ClusterMap> attempt =
+                () -> Optional.of(map.get()).filter(now -> notReady(now).isEmpty());
+        if (sharesProcess) {
+            StartupRetry.indefinitely(failure, attempt);
+        } else {
+            StartupRetry.until(failure, attempt);
+        }
     }
 
     private static Optional<String> notReady(ClusterMap map) {

@@ -86,27 +86,37 @@ final class JoinedNode implements AutoCloseable {
         NodeIdentity enter(FileSystem keys) throws IOException, StartException, InterruptedException;
     }
 
-    /** Opens the directory; joins the cluster with the configured token if that wasn't done before. */
-    static JoinedNode join(NodeConfig config, Node.Role role, List<String> hosts, WallClock clock, SecureRandom random)
+    /** Opens the directory; joins the cluster with a token if that wasn't done before. */
+    static JoinedNode join(
+            NodeConfig config, Node.Role role, List<String> hosts, ProcessEnvironment environment, SecureRandom random)
             throws StartException, InterruptedException {
+        WallClock clock = environment.clock();
         return open(config, hosts, clock, random, keys -> {
             // A metaserver may have what renews an expired certificate, which shows when its store is open.
             Optional<NodeIdentity> joined = role == Node.Role.METASERVER
                     ? NodeIdentity.load(keys)
                     : new JoinClient(keys, clock, Ticker.SYSTEM, random, PAUSE).joined();
-            return joined.isPresent() ? joined.get() : join(config, keys, role, hosts, clock, random);
+            return joined.isPresent()
+                    ? joined.get()
+                    : join(
+                            config,
+                            keys,
+                            new JoinClient.Applicant(role, config.name(), hosts),
+                            environment.local().invitation(config, role, random),
+                            clock,
+                            random);
         });
     }
 
     private static NodeIdentity join(
             NodeConfig config,
             FileSystem keys,
-            Node.Role role,
-            List<String> hosts,
+            JoinClient.Applicant applicant,
+            Optional<Invitation> invitation,
             WallClock clock,
             SecureRandom random)
             throws StartException, IOException, InterruptedException {
-        Optional<Invitation> invitation = ConfiguredToken.read(config);
+
         if (invitation.isEmpty()) {
             throw new StartException(NodeIdentity.load(keys)
                             .map(expired -> "the certificate of " + expired + " has expired, as the clock here shows "
@@ -117,11 +127,7 @@ final class JoinedNode implements AutoCloseable {
         }
         try {
             return new JoinClient(keys, clock, Ticker.SYSTEM, random, PAUSE)
-                    .join(
-                            invitation.get(),
-                            config.metaservers(),
-                            new JoinClient.Applicant(role, config.name(), hosts),
-                            PATIENCE);
+                    .join(invitation.get(), config.metaservers(), applicant, PATIENCE);
         } catch (JoinException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
         }
@@ -136,7 +142,13 @@ final class JoinedNode implements AutoCloseable {
         if (authority.isPresent()) {
             renewal.renewBy(authority.get(), CertificateAuthority.NODE_LIFE);
         } else if (renewal.isExpired()) {
-            renewal.replace(join(config, keys(), identity().role(), hosts, clock, random));
+            renewal.replace(join(
+                    config,
+                    keys(),
+                    new JoinClient.Applicant(identity().role(), config.name(), hosts),
+                    ConfiguredToken.read(config),
+                    clock,
+                    random));
         }
     }
 

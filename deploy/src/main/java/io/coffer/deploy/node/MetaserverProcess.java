@@ -1,7 +1,7 @@
 package io.coffer.deploy.node;
 
+import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.chunk.remote.ChunkClientOptions;
-import io.coffer.common.chunk.remote.RemoteChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
@@ -88,7 +88,7 @@ public final class MetaserverProcess implements RoleProcess {
         try {
             resources.add(TraceSender.start(
                     config.tracing(), "coffer-metaserver", config.node().name()));
-            JoinedNode node = resources.add(enter(config.hosts(), environment.clock(), random));
+            JoinedNode node = resources.add(enter(config.hosts(), environment, random));
             MetaServer meta = resources.add(open(node, raft, random));
             ConfiguredToken.checkCluster(
                     config.node(), node.identity(), meta.storedMap().orElse(ClusterMap.EMPTY));
@@ -107,13 +107,19 @@ public final class MetaserverProcess implements RoleProcess {
             node.follow(meta.watch()::current);
 
             Supplier<ClusterMap> map = meta.watch()::current;
-            RemoteChunkStores stores = resources.add(node.chunkStores(map, null, ChunkClientOptions.DEFAULT));
+            resources.add(environment.local().offer(meta));
+            ChunkStores stores = environment
+                    .local()
+                    .chunkStores(
+                            node.identity().node(),
+                            resources.add(node.chunkStores(map, null, ChunkClientOptions.DEFAULT)));
             MetadataClient metadata = meta.client();
             DefaultPolicy policies = new DefaultPolicy(metadata);
             if (config.initialize()) {
                 found(node, policies, metadata, random);
             }
             String policy = StartupRetry.until("the metadata groups have no leader", policies::read);
+
             RoleContext context = node.context(metadata, meta.clock(), random, meta.scheduler(), resources);
             context.metrics().observe(meta, map);
             context.metrics().observeMap(map);
@@ -133,6 +139,7 @@ public final class MetaserverProcess implements RoleProcess {
                     List.of(config.node().directory()),
                     () -> new TreeMap<>(Map.of(BackupSource.CLUSTER_KEY, key.bytes())));
             this.admin = gateway.serveAdminOnly();
+            environment.local().joined(node, metadata);
             started = true;
         } finally {
             if (!started) {
@@ -146,11 +153,12 @@ public final class MetaserverProcess implements RoleProcess {
         return new MetaserverProcess(config, environment);
     }
 
-    private JoinedNode enter(List<String> hosts, WallClock clock, SecureRandom random)
+    private JoinedNode enter(List<String> hosts, ProcessEnvironment environment, SecureRandom random)
             throws StartException, InterruptedException {
         if (!config.initialize()) {
-            return JoinedNode.join(config.node(), Node.Role.METASERVER, hosts, clock, random);
+            return JoinedNode.join(config.node(), Node.Role.METASERVER, hosts, environment, random);
         }
+        WallClock clock = environment.clock();
         return JoinedNode.open(config.node(), hosts, clock, random, keys -> {
             if (NodeIdentity.load(keys).isEmpty()) {
                 ConfiguredToken.refuseFounding(config.node());

@@ -1,5 +1,7 @@
 package io.coffer.deploy.node;
 
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,18 +16,33 @@ public final class RemovedNodeExit {
 
     private static final Logger LOG = LoggerFactory.getLogger(RemovedNodeExit.class);
 
+    private final String subject;
     private final Runnable end;
     private final AtomicBoolean told = new AtomicBoolean();
 
     /** @param end ends the process */
     public RemovedNodeExit(Runnable end) {
+        this("this process", end);
+    }
+
+    /** @param subject names the part of the process that {@code end} ends */
+    RemovedNodeExit(String subject, Runnable end) {
+        this.subject = subject;
         this.end = end;
+    }
+
+    /** Tells of the removal if it is the cause of a failed start, which may hear of it before the first heartbeat does. */
+    public boolean tellIfCauseOf(Throwable failure) {
+        if (failure.getCause() instanceof RefusedException refused && refused.refusal() == Refusal.NODE_REMOVED) {
+            tell(refused.detail());
+        }
+        return isTold();
     }
 
     /** Returns at once; also a start that isn't done yet ends. */
     public void tell(String why) {
         if (told.compareAndSet(false, true)) {
-            LOG.error("{}: this process ends", why);
+            LOG.error("{}: {} ends", why, subject);
             // Not on the caller's thread, which the end may have to stop.
             Thread.ofPlatform().name("dismissal").start(end);
         }

@@ -18,10 +18,14 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Stores the key pair of the root account that an operator has given to a process. */
 final class RootAccountKey {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    /** Roles that start together store the same pair. All but one are refused, and find it at their next attempt. */
+    private static final int ATTEMPTS = 3;
 
     private RootAccountKey() {}
 
@@ -47,6 +51,7 @@ final class RootAccountKey {
 
     static void ensure(Gateway gateway, MetadataClient metadata, RootCredentials pair)
             throws StartException, InterruptedException {
+        AtomicInteger refusals = new AtomicInteger();
         StartupRetry.until("the root account's key can't be stored: no metaserver answers", () -> {
             try {
                 Optional<Account> root = metadata
@@ -62,6 +67,9 @@ final class RootAccountKey {
                 gateway.accounts().ensureRootKey(root.get().id(), pair.accessKey(), pair.secretKey());
                 return Optional.of(true);
             } catch (RefusedException e) {
+                if (refusals.incrementAndGet() < ATTEMPTS) {
+                    return Optional.empty();
+                }
                 throw new StartException("the root account's key was refused: " + e.getMessage(), e);
             } catch (ExecutionException | TimeoutException | RequestException e) {
                 return Optional.empty();

@@ -34,7 +34,7 @@ final class ConfigurationPageTest {
             # Configuration
 
             This page lists the settings of `coffer server`, `gateway`, `metaserver` and `dataserver`. [Configure](../deploy/configure.md) explains how
-            they are read and how values are written. A blank default means that the setting is empty. `[]` marks a list of sections, which only a
+            they are read and how values are written. [`coffer node`](../deploy/node.md) accepts the settings of all three roles besides its own. A blank default means that the setting is empty. `[]` marks a list of sections, which only a
             file can set.
 
             `s3.profile` names a built-in [profile](../use/profiles.md), such as `nhn` or `backup`, and every [profile setting](switches.md) is also a
@@ -85,7 +85,9 @@ final class ConfigurationPageTest {
         return List.of(
                         code(key.path()) + (key.variable().isEmpty() ? "" : "<br>" + code(key.variable())),
                         code(key.defaultValue()),
-                        roles.size() == Surface.CONFIGURATIONS.size() ? "all" : String.join(", ", roles),
+                        roles.containsAll(List.of("server", "gateway", "metaserver", "dataserver"))
+                                ? "all"
+                                : String.join(", ", roles),
                         row.meaning())
                 .stream()
                 .map(cell -> cell.replace("|", "\\|"))

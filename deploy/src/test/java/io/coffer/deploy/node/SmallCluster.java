@@ -4,11 +4,13 @@ import io.coffer.common.config.HostPort;
 import io.coffer.common.time.WallClock;
 import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.cli.admin.AdminClient;
+import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.DataserverConfig;
 import io.coffer.deploy.config.GatewayConfig;
 import io.coffer.deploy.config.Listen;
 import io.coffer.deploy.config.MetaserverConfig;
 import io.coffer.deploy.config.NodeConfig;
+import io.coffer.deploy.config.RolesConfig;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
@@ -177,6 +179,16 @@ final class SmallCluster implements AutoCloseable {
         GatewayProcess gateway = GatewayProcess.start(gateway(token), processEnvironment());
         processes.push(gateway);
         s3 = gateway.s3();
+    }
+
+    /** Runs the three roles as {@code coffer node} does, with the same directories and ports. */
+    RoleProcess startCombined() throws Exception {
+        CombinedConfig config = new CombinedConfig(
+                new RolesConfig(),
+                metaserver(),
+                dataserver(node("data", ""), "disk", chunks, dataserverAdmin),
+                gateway(""));
+        return keep(CombinedProcess.start(config, processEnvironment(), (_, _) -> {}));
     }
 
     private ProcessEnvironment processEnvironment() {

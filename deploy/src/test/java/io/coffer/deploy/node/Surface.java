@@ -8,6 +8,7 @@ import io.coffer.deploy.cli.admin.AdminClient;
 import io.coffer.deploy.config.DataserverConfig;
 import io.coffer.deploy.config.GatewayConfig;
 import io.coffer.deploy.config.MetaserverConfig;
+import io.coffer.deploy.config.RolesConfig;
 import io.coffer.deploy.config.ServerConfig;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -41,7 +42,8 @@ public final class Surface {
             Map.entry("server", ServerConfig.class),
             Map.entry("gateway", GatewayConfig.class),
             Map.entry("metaserver", MetaserverConfig.class),
-            Map.entry("dataserver", DataserverConfig.class));
+            Map.entry("dataserver", DataserverConfig.class),
+            Map.entry("node", RolesConfig.class));
 
     private static final Pattern LABEL = Pattern.compile("[{,](\\w+)=\"");
 

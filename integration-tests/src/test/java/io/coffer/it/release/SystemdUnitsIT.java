@@ -46,11 +46,11 @@ class SystemdUnitsIT {
     @Test
     void anEarlyStopIsCleanCrashReportsAreKeptAndDisksAreWaitedFor() throws Exception {
         Path units = Checkout.directory().resolve("deploy/src/main/package/systemd");
-        for (String role : List.of("server", "gateway", "metaserver", "dataserver")) {
+        for (String role : List.of("server", "node", "gateway", "metaserver", "dataserver")) {
             assertThat(Files.readAllLines(units.resolve("coffer-" + role + ".service")))
                     .contains("SuccessExitStatus=143", "WorkingDirectory=/var/lib/coffer", "StateDirectory=coffer");
         }
-        for (String role : List.of("server", "dataserver")) {
+        for (String role : List.of("server", "node", "dataserver")) {
             assertThat(units.resolve("coffer-" + role + ".service")).content().contains("\nAfter=disks-1.mount ");
         }
     }
@@ -75,7 +75,7 @@ class SystemdUnitsIT {
                         .toString());
             }
         }
-        assertThat(command).hasSize(2 + 4);
+        assertThat(command).hasSize(2 + 5);
         assertThat(Release.run(temp, Map.of(), command.toArray(String[]::new)))
                 .as("complaints of systemd")
                 .isEmpty();

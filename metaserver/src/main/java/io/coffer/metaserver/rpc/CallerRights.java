@@ -177,7 +177,7 @@ public final class CallerRights implements ServerInterceptor {
         };
     }
 
-    static boolean mayTell(PeerIdentity caller, Command command) {
+    public static boolean mayTell(PeerIdentity caller, Command command) {
         return switch (command.getCommandCase()) {
             case REGISTER_NODE -> {
                 var node = command.getRegisterNode().getNode();
@@ -210,7 +210,7 @@ public final class CallerRights implements ServerInterceptor {
         };
     }
 
-    static boolean mayQuery(PeerIdentity caller, Query query) {
+    public static boolean mayQuery(PeerIdentity caller, Query query) {
         return switch (query.getQueryCase()) {
             case GET_CLUSTER_MAP, GET_CLUSTER_ID, GET_MEMBER_MARKS -> true;
             case GET_DOCUMENT -> maySee(caller, query.getGetDocument().getName());

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -64,6 +65,12 @@ public final class ClusterCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true)
     int start(
             @Option(
+                            names = "--nodes",
+                            paramLabel = "N",
+                            description =
+                                    "Create a cluster of N processes that each run a dataserver and a gateway, and of which three run a metaserver.")
+                    Optional<Integer> nodes,
+            @Option(
                             names = "--metaservers",
                             paramLabel = "N",
                             defaultValue = "3",
@@ -95,13 +102,28 @@ public final class ClusterCommand implements Callable<Integer> {
                             description =
                                     "The scheme of a new cluster: replica-N or ec-K+M. Default: a copy on each of up to three dataservers, or ec-4+2 with eight or more")
                     String protection) {
-        for (int count : List.of(metaservers, dataservers, gateways)) {
+        if (nodes.isPresent()
+                && Stream.of("--metaservers", "--dataservers", "--gateways")
+                        .anyMatch(spec.commandLine().getParseResult().subcommand()::hasMatchedOption)) {
+            throw new ParameterException(
+                    spec.commandLine(), "--nodes cannot be combined with --metaservers, --dataservers or --gateways");
+        }
+        return start(
+                nodes.map(count -> ClusterLayout.Size.ofNodes(count, s3Port))
+                        .orElse(new ClusterLayout.Size(metaservers, dataservers, gateways, s3Port)),
+                protection);
+    }
+
+    private int start(ClusterLayout.Size size, String protection) {
+        int dataservers = size.dataservers();
+        int s3Port = size.s3Port();
+        for (int count : List.of(size.metaservers(), dataservers, size.gateways())) {
             if (count < 1 || count > MAX_PROCESSES) {
                 throw new ParameterException(
                         spec.commandLine(), "there are 1 to " + MAX_PROCESSES + " processes of each kind");
             }
         }
-        if (s3Port < 1 || s3Port + 2 * gateways - 1 > MAX_PORT) {
+        if (s3Port < 1 || s3Port + 2 * size.gateways() - 1 > MAX_PORT) {
             throw new ParameterException(spec.commandLine(), s3Port + " leaves no ports for the gateways");
         }
         Optional<ClusterLayout> existing;
@@ -110,14 +132,19 @@ public final class ClusterCommand implements Callable<Integer> {
         } catch (IOException | StartException e) {
             return failed(String.valueOf(e.getMessage()));
         }
-        int disks =
-                existing.map(layout -> layout.of(Node.Role.DATASERVER).size()).orElse(dataservers);
+        int disks = existing.map(
+                        layout -> (layout.hasCombinedRoles() ? layout.nodes() : layout.of(Node.Role.DATASERVER)).size())
+                .orElse(dataservers);
         ProtectionScheme scheme = scheme(protection, disks);
         if (existing.isEmpty() && scheme.width() > dataservers) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "%s takes %d dataservers, not %d: ask for more with --dataservers, or choose a narrower scheme"
-                            .formatted(scheme, scheme.width(), dataservers));
+                    "%s takes %d dataservers, not %d: ask for more with %s, or choose a narrower scheme"
+                            .formatted(
+                                    scheme,
+                                    scheme.width(),
+                                    dataservers,
+                                    size.combined() ? "--nodes" : "--dataservers"));
         }
         String policy = scheme.toString();
         return with(cluster -> {
@@ -126,15 +153,15 @@ public final class ClusterCommand implements Callable<Integer> {
                         + (dataservers == 1 ? " dataserver" : " dataservers"));
                 out().flush();
             }
-            LocalCluster.Started started = cluster.start(
-                    new ClusterLayout.Size(metaservers, dataservers, gateways, s3Port), policy, System.getenv());
+            LocalCluster.Started started = cluster.start(size, policy, System.getenv());
             RootCredentials root = started.root();
             if (root.made()) {
                 root.introduction(new File(dir, "root"), RootCredentials.firstCommand("http://127.0.0.1:" + s3Port))
                         .forEach(out()::println);
             }
             cluster.existing().stream()
-                    .flatMap(layout -> layout.of(Node.Role.GATEWAY).stream())
+                    .flatMap(layout -> layout.nodes().stream())
+                    .flatMap(node -> node.gateway().stream())
                     .findFirst()
                     .ifPresent(gateway -> out().println("console: " + gateway.adminUrl() + "/"));
             print(cluster.status());
@@ -284,7 +311,7 @@ public final class ClusterCommand implements Callable<Integer> {
                             "%-14s %-10s %-21s %-8s %s%n",
                             node.name(),
                             node.command(),
-                            node.address(),
+                            node.shownAddress(),
                             line.pid().map(String::valueOf).orElse("-"),
                             state(line));
         }
@@ -300,7 +327,7 @@ public final class ClusterCommand implements Callable<Integer> {
             ObjectNode item = document.addObject();
             item.put("name", line.node().name());
             item.put("role", line.node().command());
-            item.put("address", line.node().address());
+            item.put("address", line.node().shownAddress());
             if (line.pid().isPresent()) {
                 item.put("pid", line.pid().get());
             } else {

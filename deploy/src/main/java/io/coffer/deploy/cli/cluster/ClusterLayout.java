@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.cluster;
 
+import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.io.FileSystem;
 import io.coffer.deploy.config.StartException;
@@ -22,7 +23,16 @@ record ClusterLayout(List<ClusterNode> nodes) {
     }
 
     /** How many processes of each kind, and the first gateway's port; each gateway takes two. */
-    record Size(int metaservers, int dataservers, int gateways, int s3Port) {}
+    record Size(int metaservers, int dataservers, int gateways, int s3Port, boolean combined) {
+        Size(int metaservers, int dataservers, int gateways, int s3Port) {
+            this(metaservers, dataservers, gateways, s3Port, false);
+        }
+
+        /** Processes with a dataserver and a gateway each. Three also have a metaserver, or one if there are fewer. */
+        static Size ofNodes(int nodes, int s3Port) {
+            return new Size(nodes < GroupSize.FOR_ONE_LOSS ? 1 : GroupSize.FOR_ONE_LOSS, nodes, nodes, s3Port, true);
+        }
+    }
 
     /** Places the processes; {@code ports} gives free ones. */
     static ClusterLayout of(Size size, FreePorts ports) throws IOException {
@@ -44,7 +54,28 @@ record ClusterLayout(List<ClusterNode> nodes) {
             nodes.add(new ClusterNode(
                     "gateway-" + (i + 1), Node.Role.GATEWAY, LOOPBACK + port, "", LOOPBACK + (port + 1)));
         }
-        return new ClusterLayout(nodes);
+        ClusterLayout separate = new ClusterLayout(nodes);
+        return size.combined() ? separate.combined() : separate;
+    }
+
+    /** Puts the roles with the same number into one process. */
+    private ClusterLayout combined() {
+        List<ClusterNode> metaservers = of(Node.Role.METASERVER);
+        List<ClusterNode> processes = new ArrayList<>();
+        for (ClusterNode gateway : of(Node.Role.GATEWAY)) {
+            int i = processes.size();
+            ClusterNode dataserver = of(Node.Role.DATASERVER).get(i);
+            String name = "node-" + (i + 1);
+            processes.add(
+                    i < metaservers.size()
+                            ? metaservers.get(i).with(name, gateway, dataserver)
+                            : gateway.with(name, dataserver));
+        }
+        return new ClusterLayout(processes);
+    }
+
+    boolean hasCombinedRoles() {
+        return nodes.stream().anyMatch(ClusterNode::isCombined);
     }
 
     /**

@@ -134,7 +134,7 @@ final class LocalCluster implements AutoCloseable {
         if (!allExist(files, nodes)) {
             NodeProcess founder = process(first);
             founder.start(files.config(first), variables);
-            founder.awaitReady(READY_TIMEOUT);
+            founder.awaitMetaserver(READY_TIMEOUT);
             invite(files, first, nodes, root, protection);
         } else {
             inviteEmptyMetaservers(files, layout, root, variables);
@@ -198,7 +198,7 @@ final class LocalCluster implements AutoCloseable {
         }
         ClusterNode restored = joined.getFirst();
         process(restored).start(files.config(restored), variables);
-        process(restored).awaitReady(READY_TIMEOUT);
+        process(restored).awaitMetaserver(READY_TIMEOUT);
         try (Membership members = new Membership(restored, root)) {
             for (ClusterNode node : empty) {
                 files.invite(node, members.invite(node.role()));
@@ -209,7 +209,7 @@ final class LocalCluster implements AutoCloseable {
     /** Founds the metadata anew in the first metaserver, and starts the cluster. */
     Started restore(RestoreSource backup, Map<String, String> environment)
             throws IOException, StartException, InterruptedException, AdminFailure {
-        ClusterLayout layout = layout();
+        ClusterLayout layout = separateLayout("restore");
         NodeFiles files = new NodeFiles(directory, path, layout);
         List<ClusterNode> metaservers = layout.of(Node.Role.METASERVER);
         for (ClusterNode node : metaservers) {
@@ -348,7 +348,7 @@ final class LocalCluster implements AutoCloseable {
     /** Adds a node to the cluster, which runs. Returns when its process is ready; a metaserver then gets the metadata. */
     ClusterNode add(Node.Role role, Map<String, String> environment)
             throws IOException, StartException, InterruptedException, AdminFailure {
-        ClusterLayout before = layout();
+        ClusterLayout before = separateLayout("add");
         ClusterNode asked = running(before, "");
         RootCredentials root = rootPair(environment);
         Set<Integer> taken = new HashSet<>();
@@ -412,7 +412,7 @@ final class LocalCluster implements AutoCloseable {
      */
     boolean remove(String name, Map<String, String> environment)
             throws IOException, StartException, InterruptedException, AdminFailure {
-        ClusterLayout before = layout();
+        ClusterLayout before = separateLayout("remove");
         ClusterNode removed = before.require(name);
         int alike = before.of(removed.role()).size();
         if (alike == 1) {
@@ -449,6 +449,15 @@ final class LocalCluster implements AutoCloseable {
             }
         }
         throw new StartException("no other metaserver or gateway runs: start the cluster first");
+    }
+
+    private ClusterLayout separateLayout(String command) throws IOException, StartException {
+        ClusterLayout layout = layout();
+        if (layout.hasCombinedRoles()) {
+            throw new StartException(
+                    "'coffer cluster " + command + "' needs a cluster that was created without --nodes");
+        }
+        return layout;
     }
 
     private ClusterLayout layout() throws IOException, StartException {

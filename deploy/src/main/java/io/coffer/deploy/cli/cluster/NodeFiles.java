@@ -6,6 +6,7 @@ import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.MetaserverConfig;
 import io.coffer.deploy.config.StartException;
 import java.io.IOException;
@@ -115,6 +116,15 @@ final class NodeFiles {
 
     /** An operator may have given a metaserver another directory. */
     private FileSystem keys(ClusterNode node) throws IOException, StartException {
+        if (node.isCombined()) {
+            try {
+                return CombinedConfig.load(ConfigSource.ofFile(config(node), Map.of(), Set.of()))
+                        .node(node.role())
+                        .keys();
+            } catch (ConfigException | IllegalArgumentException e) {
+                throw new StartException(String.valueOf(e.getMessage()), e);
+            }
+        }
         return node.role() == Node.Role.METASERVER
                 ? metaserver(node).node().keys()
                 : directory.subdirectory(node.name() + "/data/keys");
@@ -157,7 +167,23 @@ final class NodeFiles {
         if (!founds) {
             text.append(tokenLine(node));
         }
-        text.append("admin:\n  address: ").append(node.adminAddress()).append('\n');
+        if (node.isCombined()) {
+            text.append(node.parts().stream()
+                    .map(part -> ClusterNode.command(part.role()))
+                    .collect(Collectors.joining(", ", "roles: [", "]\n")));
+        }
+        for (ClusterNode part : node.parts()) {
+            text.append(
+                    node.isCombined() && part.role() != Node.Role.GATEWAY
+                            ? ClusterNode.command(part.role()) + ":\n  admin: "
+                            : "admin:\n  address: ");
+            text.append(part.adminAddress()).append('\n').append(roleText(part, own, founds, protection));
+        }
+        return text.toString();
+    }
+
+    private static String roleText(ClusterNode node, String own, boolean founds, String protection) {
+        StringBuilder text = new StringBuilder();
         switch (node.role()) {
             case METASERVER -> {
                 text.append("rpc:\n  address: ").append(node.address()).append('\n');

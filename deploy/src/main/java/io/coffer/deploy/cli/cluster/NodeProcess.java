@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeProcess {
     private static final String PID = "pid";
     private static final String LOG = "log";
+    private static final String READY = "ready";
     private static final int MAX_PID_BYTES = 64;
     private static final int MAX_LOG_BYTES = 64 << 20;
     private static final Pattern PID_FORM = Pattern.compile("(\\d+) (\\d+)\n");
@@ -80,11 +81,11 @@ final class NodeProcess {
     }
 
     State state() throws IOException {
-        return running().isEmpty() ? State.STOPPED : isReady() ? State.READY : State.STARTING;
+        return running().isEmpty() ? State.STOPPED : hasPrinted(READY) ? State.READY : State.STARTING;
     }
 
-    private boolean isReady() throws IOException {
-        return log().lines().anyMatch(line -> line.startsWith("ready"));
+    private boolean hasPrinted(String start) throws IOException {
+        return log().lines().anyMatch(line -> line.startsWith(start));
     }
 
     private String log() throws IOException {
@@ -100,7 +101,9 @@ final class NodeProcess {
             directory.rename(LOG, LOG + ".old");
         }
         ProcessBuilder builder = new ProcessBuilder(command(config));
-        RoleVariables.narrow(builder.environment(), node.role());
+        if (!node.isCombined()) {
+            RoleVariables.narrow(builder.environment(), node.role());
+        }
         builder.environment().putAll(environment);
         builder.redirectInput(new File("/dev/null"));
         builder.redirectErrorStream(true);
@@ -132,8 +135,17 @@ final class NodeProcess {
 
     /** @throws StartException if it ends, or isn't ready in time, with the last line it wrote */
     void awaitReady(Duration atMost) throws IOException, InterruptedException, StartException {
+        await(READY, atMost);
+    }
+
+    /** Waits only for its metaserver, because its other roles may need further nodes. */
+    void awaitMetaserver(Duration atMost) throws IOException, InterruptedException, StartException {
+        await(node.isCombined() ? "started metaserver" : READY, atMost);
+    }
+
+    private void await(String printed, Duration atMost) throws IOException, InterruptedException, StartException {
         long deadline = System.nanoTime() + atMost.toNanos();
-        while (!isReady()) {
+        while (!hasPrinted(printed)) {
             boolean alive = running().isPresent();
             if (!alive || System.nanoTime() > deadline) {
                 String last = log().lines().reduce("", (before, line) -> line);

@@ -1,0 +1,219 @@
+package io.coffer.deploy.node;
+
+import io.coffer.common.cluster.Node;
+import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.deploy.config.CombinedConfig;
+import io.coffer.deploy.config.RolesConfig;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.TraceSender;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The process {@code coffer node}, which runs several roles of a cluster. Each keeps its own identity, directory and ports, so the cluster cannot tell
+ * them from separate processes. They start side by side, because each may have to wait for other hosts. A role that is removed from the cluster ends alone.
+ */
+public final class CombinedProcess implements RoleProcess {
+    /** Requests in flight still need the roles after theirs. */
+    private static final List<Node.Role> CLOSING_ORDER =
+            List.of(Node.Role.GATEWAY, Node.Role.DATASERVER, Node.Role.METASERVER);
+
+    /** A start that hangs on a disk does not notice that it is interrupted. */
+    private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(30);
+
+    private final CombinedConfig config;
+    private final ProcessEnvironment environment;
+    private final BiConsumer<String, RoleProcess> onStarted;
+    private final LocalRoles local;
+    private final List<Part> parts;
+    private final TraceSender traces;
+
+    /** One entry for each role whose start is over, with its failure if it has failed. */
+    private final BlockingQueue<Optional<StartException>> outcomes = new LinkedBlockingQueue<>();
+
+    private CombinedProcess(
+            CombinedConfig config, ProcessEnvironment environment, BiConsumer<String, RoleProcess> onStarted) {
+        this.config = config;
+        this.environment = environment;
+        this.onStarted = onStarted;
+        RolesConfig process = config.process();
+        this.local = new LocalRoles(process.roles());
+        this.parts = CLOSING_ORDER.stream()
+                .filter(process.roles()::contains)
+                .map(Part::new)
+                .toList();
+        this.traces = TraceSender.start(
+                process.tracing(), "coffer-node", process.node().name());
+    }
+
+    /**
+     * Returns when every role that is still in the cluster can serve. If one cannot start, none is left running.
+     *
+     * @param onStarted is told the name of each role as soon as that role can serve
+     */
+    public static CombinedProcess start(
+            CombinedConfig config, ProcessEnvironment environment, BiConsumer<String, RoleProcess> onStarted)
+            throws StartException, IOException, InterruptedException {
+        requireOneCluster(config);
+        CombinedProcess process = new CombinedProcess(config, environment, onStarted);
+        try {
+            process.startParts();
+            return process;
+        } catch (StartException | InterruptedException e) {
+            process.close();
+            throw e;
+        }
+    }
+
+    private void startParts() throws StartException, InterruptedException {
+        parts.forEach(part -> part.starter.start());
+        for (int i = 0; i < parts.size(); i++) {
+            Optional<StartException> failure = outcomes.take();
+            if (failure.isPresent()) {
+                throw failure.get();
+            }
+        }
+        if (endIfAllRemoved()) {
+            throw new StartException("no role is left to run");
+        }
+    }
+
+    /** Direct calls have no handshake that would notice a role of another cluster. */
+    private static void requireOneCluster(CombinedConfig config) throws IOException, StartException {
+        Map<Node.Role, NodeIdentity> joined = new EnumMap<>(Node.Role.class);
+        for (Node.Role role : config.process().roles()) {
+            Optional<NodeIdentity> identity =
+                    NodeIdentity.load(config.node(role).keys());
+            if (identity.isPresent() && identity.get().role() != role) {
+                throw new StartException(
+                        config.node(role).directory() + " belongs to " + identity.get() + ", not to a " + name(role));
+            }
+            identity.ifPresent(found -> joined.put(role, found));
+        }
+        if (joined.values().stream().map(NodeIdentity::cluster).distinct().count() > 1) {
+            throw new StartException("the directories of the roles belong to different clusters");
+        }
+        Node.Role first = config.process().roles().getFirst();
+        if (joined.isEmpty() || joined.containsKey(first)) {
+            return;
+        }
+        if (first == Node.Role.METASERVER && config.metaserver().initialize()) {
+            throw new StartException(
+                    "the other roles are in a cluster, but "
+                            + config.node(first).directory()
+                            + " has no metaserver: correct metaserver.directory, or set 'initialize: false' and give it a token");
+        }
+        if (ConfiguredToken.isForeign(
+                config.node(first), joined.values().iterator().next())) {
+            throw new StartException("the join token is of another cluster than the roles that have joined");
+        }
+    }
+
+    private static String name(Node.Role role) {
+        return role.name().toLowerCase(Locale.ROOT);
+    }
+
+    private boolean endIfAllRemoved() {
+        boolean all = parts.stream().allMatch(part -> part.removal.isTold());
+        if (all) {
+            environment.removal().tell("all roles have ended");
+        }
+        return all;
+    }
+
+    private List<RoleProcess> running() {
+        return parts.stream().flatMap(part -> Stream.ofNullable(part.process)).toList();
+    }
+
+    /** Makes a directory a disk of the dataserver. */
+    public void add(String disk) throws IOException {
+        for (RoleProcess process : running()) {
+            if (process instanceof DataserverProcess dataserver) {
+                dataserver.add(disk);
+                return;
+            }
+        }
+        throw new IOException("this process runs no dataserver");
+    }
+
+    @Override
+    public String endpoints() {
+        return running().stream().map(RoleProcess::endpoints).collect(Collectors.joining("; "));
+    }
+
+    @Override
+    public Optional<URI> console() {
+        return running().stream().flatMap(process -> process.console().stream()).findFirst();
+    }
+
+    @Override
+    public void close() {
+        parts.forEach(Part::close);
+        traces.close();
+    }
+
+    /** One role. */
+    private final class Part {
+        private final Node.Role role;
+        private final RemovedNodeExit removal;
+        private final Thread starter;
+        private volatile @Nullable RoleProcess process;
+
+        Part(Node.Role role) {
+            this.role = role;
+            this.removal = new RemovedNodeExit("the " + name(role) + " of this process", this::removed);
+            this.starter = Thread.ofPlatform().name("start-" + name(role)).unstarted(this::start);
+        }
+
+        private void start() {
+            ProcessEnvironment own =
+                    new ProcessEnvironment(environment.variables(), environment.clock(), removal, local);
+            try {
+                RoleProcess started = switch (role) {
+                    case METASERVER -> MetaserverProcess.start(config.metaserver(), own);
+                    case DATASERVER -> DataserverProcess.start(config.dataserver(), own);
+                    case GATEWAY -> GatewayProcess.start(config.gateway(), own);
+                };
+                process = started;
+                onStarted.accept(name(role), started);
+                outcomes.add(Optional.empty());
+            } catch (StartException | IOException | InterruptedException | RuntimeException | Error e) {
+                String reason = name(role) + ": " + Objects.requireNonNullElse(e.getMessage(), e.toString());
+                outcomes.add(removal.tellIfCauseOf(e) ? Optional.empty() : Optional.of(new StartException(reason, e)));
+            }
+        }
+
+        private void removed() {
+            local.removed(role);
+            close();
+            endIfAllRemoved();
+        }
+
+        synchronized void close() {
+            starter.interrupt();
+            try {
+                starter.join(ABORT_TIMEOUT);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            RoleProcess started = process;
+            process = null;
+            if (started != null) {
+                started.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package io.coffer.deploy.node;
+
+import io.coffer.common.chunk.ChunkStore;
+import io.coffer.common.chunk.ChunkStores;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.id.RequestId;
+import io.coffer.common.metadata.Command;
+import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.rpc.Invitation;
+import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.rpc.PeerIdentity;
+import io.coffer.deploy.config.NodeConfig;
+import io.coffer.deploy.config.StartException;
+import io.coffer.metaserver.MetaServer;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects the roles of one process. They start and end independently, and a call goes over the network whenever its target does not run here.
+ * Thread-safe.
+ */
+public final class LocalRoles {
+    private static final Duration TOKEN_LIFE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private final List<Node.Role> roles;
+    private final CompletableFuture<Sponsor> sponsor = new CompletableFuture<>();
+    private final CompletableFuture<MetaServer> metaserver = new CompletableFuture<>();
+    private volatile boolean metaserverClosed;
+    private volatile @Nullable Dataserver dataserver;
+
+    private record Sponsor(JoinedNode node, MetadataClient metadata) {}
+
+    private record Dataserver(JoinedNode node, NodeId id, ChunkStore chunks) {}
+
+    /** @param roles those of the process, of which the first invites the others; may be empty if there is only one */
+    LocalRoles(List<Node.Role> roles) {
+        this.roles = List.copyOf(roles);
+    }
+
+    boolean isShared() {
+        return roles.size() > 1;
+    }
+
+    /** Tells that a role reaches the metadata, so that it can create tokens. */
+    void joined(JoinedNode node, MetadataClient metadata) {
+        if (roles.indexOf(node.identity().role()) == 0) {
+            sponsor.complete(new Sponsor(node, metadata));
+        }
+    }
+
+    /** Tells that a role was removed from the cluster, so that no other waits for its invitation. */
+    void removed(Node.Role role) {
+        if (roles.indexOf(role) == 0) {
+            sponsor.completeExceptionally(
+                    new StartException("a role that was removed cannot invite the others: take it out of 'roles'"));
+        }
+    }
+
+    /** The token with which a role joins: the configured one for the first role, and a new one for each other. */
+    Optional<Invitation> invitation(NodeConfig config, Node.Role role, SecureRandom random)
+            throws IOException, StartException, InterruptedException {
+        if (roles.indexOf(role) <= 0) {
+            return ConfiguredToken.read(config);
+        }
+        try {
+            Sponsor first = sponsor.get();
+            return Optional.of(StartupRetry.until(
+                    "can't create a join token: no metaserver answers", () -> invite(first, role, random)));
+        } catch (ExecutionException e) {
+            throw new StartException(
+                    String.valueOf(Objects.requireNonNull(e.getCause()).getMessage()), e);
+        }
+    }
+
+    private static Optional<Invitation> invite(Sponsor sponsor, Node.Role role, SecureRandom random)
+            throws InterruptedException {
+        Invitation invitation = Invitation.make(sponsor.node().identity().authority(), random);
+        long now = sponsor.metadata().birthMillis(sponsor.node().clock().millis());
+        try {
+            sponsor.metadata()
+                    .submit(
+                            GroupId.SYSTEM,
+                            RequestId.create(now, random),
+                            new ClusterCommand.CreateToken(
+                                    invitation.id(),
+                                    role,
+                                    ByteBuffer.wrap(invitation.secretHash()),
+                                    now + TOKEN_LIFE.toMillis()))
+                    .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return Optional.of(invitation);
+        } catch (ExecutionException | TimeoutException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Takes direct calls until the result is closed. */
+    AutoCloseable offer(MetaServer meta) {
+        metaserver.complete(meta);
+        return () -> metaserverClosed = true;
+    }
+
+    /** Takes direct calls until the result is closed. */
+    AutoCloseable offer(JoinedNode node, ChunkStore chunks) {
+        dataserver = new Dataserver(node, node.identity().node(), chunks);
+        return () -> dataserver = null;
+    }
+
+    /** All chunk stores. A removed caller is left to the network, which refuses it. */
+    ChunkStores chunkStores(NodeId caller, ChunkStores remote) {
+        return id -> {
+            Dataserver own = dataserver;
+            return own != null && own.id().equals(id) && !own.node().isRemoved(caller)
+                    ? Optional.of(own.chunks())
+                    : remote.of(id);
+        };
+    }
+
+    /** All metadata groups. A caller that was told to end is left to its own client, which refuses it. */
+    MetadataClient metadata(NodeIdentity caller, RemovedNodeExit removal, MetadataClient remote) {
+        if (!roles.contains(Node.Role.METASERVER)) {
+            return remote;
+        }
+        CompletableFuture<MetadataClient> direct = metaserver.thenApply(
+                meta -> meta.client(new PeerIdentity(caller.cluster(), caller.role(), caller.node()), remote));
+        return new Switching(() -> metaserverClosed || removal.isTold() ? remote : direct.getNow(remote));
+    }
+
+    private record Switching(Supplier<MetadataClient> current) implements MetadataClient {
+        @Override
+        public <R extends Reply> CompletableFuture<R> submit(GroupId group, RequestId request, Command<R> command) {
+            return current.get().submit(group, request, command);
+        }
+
+        @Override
+        public <R extends Reply> CompletableFuture<R> query(GroupId group, Query<R> query) {
+            return current.get().query(group, query);
+        }
+
+        @Override
+        public long birthMillis(long nowMillis) {
+            return current.get().birthMillis(nowMillis);
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package io.coffer.deploy.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coffer.common.cluster.Node;
+import io.coffer.common.config.ConfigException;
+import io.coffer.common.config.ConfigLoader;
+import io.coffer.common.config.ConfigSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class CombinedConfigTest {
+    private static CombinedConfig load(String yaml) throws ConfigException {
+        return CombinedConfig.load(new ConfigSource("node.yaml", yaml, Map.of(), Set.of()));
+    }
+
+    private static ConfigSource sample(String name) throws ConfigException {
+        return ConfigSource.ofFile("src/main/package/conf/" + name + ".yaml", Map.of(), Set.of());
+    }
+
+    @Test
+    void eachSettingGoesToTheRolesThatKnowIt() throws Exception {
+        CombinedConfig config = load("""
+        roles: [dataserver, gateway]
+        node: {name: one, directory: /state}
+        dataserver: {name: old, directory: /old, admin: "127.0.0.1:2"}
+        admin: {address: "127.0.0.1:1"}
+        s3: {max-requests: 9, sosapi: true}
+        scrub-period: 3d
+        """);
+
+        assertThat(config.process().roles()).containsExactly(Node.Role.GATEWAY, Node.Role.DATASERVER);
+        assertThat(List.of(
+                        config.gateway().node().name(), config.gateway().node().directory()))
+                .containsExactly("one-gateway", "/state/gateway");
+        assertThat(List.of(
+                        config.dataserver().node().name(),
+                        config.dataserver().node().directory()))
+                .containsExactly("old", "/old");
+        assertThat(List.of(
+                        config.gateway().admin(),
+                        config.dataserver().admin(),
+                        config.metaserver().admin()))
+                .extracting(admin -> admin.address().port())
+                .containsExactly(1, 2, 9102);
+        assertThat(config.gateway().s3().maxRequests()).isEqualTo(9);
+        assertThat(config.metaserver().switches())
+                .isEqualTo(config.gateway().switches())
+                .isNotEqualTo(new GatewayConfig().switches());
+        assertThat(List.of(
+                        config.metaserver().scrubPeriod(), config.dataserver().scrubPeriod()))
+                .containsOnly(Duration.ofDays(3));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "disk: [a]|unknown key disk",
+                "s3.max-request: 1|unknown key s3.max-request",
+                "repair.speed: 1|unknown key repair.speed",
+                "roles: []|at least one role",
+                "gateway.name: a_b|gateway.name must"
+            })
+    void aMistakeIsNamed(String yaml, String message) {
+        assertThatThrownBy(() -> load(yaml)).hasMessageContaining(message);
+    }
+
+    @Test
+    void theSampleUsesTheDirectoriesOfTheSeparateSamples() throws Exception {
+        CombinedConfig config = CombinedConfig.load(sample("node"));
+
+        assertThat(config.metaserver().node().directory())
+                .isEqualTo(ConfigLoader.load(MetaserverConfig.class, sample("metaserver"))
+                        .node()
+                        .directory());
+        assertThat(config.dataserver().node().directory())
+                .isEqualTo(ConfigLoader.load(DataserverConfig.class, sample("dataserver"))
+                        .node()
+                        .directory());
+        assertThat(config.gateway().node().directory())
+                .isEqualTo(ConfigLoader.load(GatewayConfig.class, sample("gateway"))
+                        .node()
+                        .directory());
+    }
+}

@@ -1,0 +1,74 @@
+package io.coffer.deploy.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.coffer.deploy.cli.admin.AdminClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class CombinedProcessTest {
+    private static final byte[] NONE = new byte[0];
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void aHostSwitchesToOneProcessAndBackAndOutlivesARemovedRole() throws Exception {
+        byte[] body = new byte[700_000];
+        new Random(1).nextBytes(body);
+        AtomicBoolean ended = new AtomicBoolean();
+        try (SmallCluster cluster = new SmallCluster(directory);
+                AdminClient admin = cluster.admin()) {
+            cluster.request("PUT", "/bucket", NONE);
+            cluster.request("PUT", "/bucket/separate", body);
+            assertThat(chunkConnections(cluster)).isPositive();
+            cluster.stop();
+
+            cluster.onRemoval(() -> ended.set(true));
+            cluster.startCombined();
+            assertThat(cluster.request("GET", "/bucket/separate", NONE).body()).isEqualTo(body);
+            assertThat(cluster.request("PUT", "/bucket/combined", body).statusCode())
+                    .isEqualTo(200);
+            assertThat(chunkConnections(cluster)).isZero();
+            cluster.stop();
+
+            cluster.startMetaserver();
+            cluster.startDataserver("");
+            cluster.startGateway("");
+            assertThat(cluster.request("GET", "/bucket/combined", NONE).body()).isEqualTo(body);
+            cluster.stop();
+
+            RoleProcess node = cluster.startCombined();
+            admin.tell("DELETE", "nodes", "gate");
+            await().atMost(Duration.ofMinutes(1)).until(() -> node.console().isEmpty());
+            assertThat(admin.list(Map.of(), "nodes")).hasSize(2);
+            cluster.stop();
+            assertThat(cluster.startCombined().endpoints())
+                    .contains("chunks on", "metadata on")
+                    .doesNotContain("S3");
+            assertThat(ended).isFalse();
+            cluster.stop();
+
+            Files.move(directory.resolve("meta"), directory.resolve("elsewhere"));
+            assertThatThrownBy(cluster::startCombined).hasMessageContaining("correct metaserver.directory");
+            assertThat(directory.resolve("meta")).doesNotExist();
+        }
+    }
+
+    private static double chunkConnections(SmallCluster cluster) throws Exception {
+        return cluster.metrics("dataserver")
+                .lines()
+                .filter(line -> line.matches("coffer_chunk\\w*_connections .*"))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.indexOf(' '))))
+                .findFirst()
+                .orElseThrow();
+    }
+}
