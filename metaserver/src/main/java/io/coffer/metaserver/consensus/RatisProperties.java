@@ -56,6 +56,10 @@ final class RatisProperties {
                 properties, duration(alone ? ALONE_FIRST_ELECTION_MAX : max));
         RaftServerConfigKeys.setCloseThreshold(properties, duration(NEVER));
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, APPENDER_RETRIES);
+        // Commands are batched before they reach the log, so an appender gains nothing by sleeping between entries.
+        RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
+        // A follower appends on the thread that has received the entries.
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         if (!alone) {
             // For so long a leader that lost its majority keeps out of elections: ten seconds if it is up to Ratis,
             // though it may be the only

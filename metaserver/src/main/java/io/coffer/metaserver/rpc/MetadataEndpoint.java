@@ -12,6 +12,7 @@ import io.grpc.Server;
 import io.grpc.ServerBuilder;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallExecutorSupplier;
+import io.grpc.netty.NettyServerBuilder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
@@ -43,6 +44,9 @@ public final class MetadataEndpoint implements Closeable {
         ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor();
         ExecutorService groupCalls = Executors.newCachedThreadPool(new NamedThreads("group-calls"));
         services.forEach(builder::addService);
+        if (builder instanceof NettyServerBuilder netty) {
+            netty.flowControlWindow(MetadataGrpcLimits.WINDOW_BYTES);
+        }
         Server server = builder.executor(calls)
                 .callExecutor(new ServerCallExecutorSupplier() {
                     @Override

@@ -5,6 +5,8 @@ import io.coffer.proto.rpc.MetadataGrpc;
 import io.coffer.proto.rpc.MetadataMessages.PingReply;
 import io.coffer.proto.rpc.MetadataMessages.PingRequest;
 import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
+import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -104,6 +106,12 @@ final class Endpoint {
         }
     }
 
+    private static ManagedChannelBuilder<?> withFixedWindow(ManagedChannelBuilder<?> builder) {
+        return builder instanceof NettyChannelBuilder netty
+                ? netty.flowControlWindow(MetadataGrpcLimits.WINDOW_BYTES)
+                : builder;
+    }
+
     /** The connection, made if there is none. Null when closed, or when the address is none. */
     @Nullable
     Connection connect() {
@@ -121,8 +129,7 @@ final class Endpoint {
     private @Nullable Connection open() {
         try {
             return new Connection(
-                    connector
-                            .to(address)
+                    withFixedWindow(connector.to(address))
                             .executor(Thread::startVirtualThread)
                             .maxInboundMessageSize(MetadataGrpcLimits.ANSWER_BYTES + MetadataGrpcLimits.ENVELOPE_BYTES)
                             .disableRetry()

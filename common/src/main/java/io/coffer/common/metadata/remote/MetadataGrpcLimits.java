@@ -11,5 +11,8 @@ public final class MetadataGrpcLimits {
     /** The overhead of a message around a request or response. */
     public static final int ENVELOPE_BYTES = 64 << 10;
 
+    /** The flow-control window. It is fixed, because gRPC otherwise sizes it by pings, which cost as much as small calls. */
+    public static final int WINDOW_BYTES = 4 << 20;
+
     private MetadataGrpcLimits() {}
 }
