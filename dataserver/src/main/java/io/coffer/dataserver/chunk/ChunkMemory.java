@@ -39,9 +39,9 @@ public record ChunkMemory(BufferPool staging, BufferPool reading, BufferPool wri
                 BufferPool.ofTotalBytes(longWriteBytes, bytes - staging - reading));
     }
 
-    /** Whether a chunk of this length is written past the page cache. */
+    /** Whether a chunk of this length is written past the page cache: its record fills half of a long write. */
     boolean isLong(long length) {
-        return length >= (long) DataserverLimits.MIN_LONG_WRITES * writing.bufferBytes();
+        return RecordLayout.recordBytes(length) >= writing.bufferBytes() / 2;
     }
 
     /** Returns the bytes allocated for buffers. */

@@ -109,7 +109,7 @@ final class LongRecordSink extends RecordSink {
         if (rest.position() > 0) {
             int padded = (int) RecordLayout.align(rest.position());
             zero(rest, rest.position(), padded);
-            beginWrite(rest.position(padded));
+            region.writeUncached(rest.position(padded).flip(), dataOffset + begun);
         }
         writeHead(header, blockChecksums);
         awaitWrite();

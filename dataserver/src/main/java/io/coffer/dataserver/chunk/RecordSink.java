@@ -20,9 +20,11 @@ import org.jspecify.annotations.Nullable;
  * <p>When few buffers are left, a record writes partial pages instead of holding a buffer while it waits for more bytes, so that
  * slow senders cannot take the last buffers.
  */
-abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, LongRecordSink {
+abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, WholeRecordSink, LongRecordSink {
     /** One of this many buffers is kept for records that are being finished. */
     private static final int BUFFERS_PER_KEPT = 4;
+
+    private static final byte[] ZEROS = new byte[RecordLayout.ALIGNMENT];
 
     private final BufferPool buffers;
     final Region region;
@@ -42,9 +44,12 @@ abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, L
             return new Staged(memory.staging(), region, dataOffset, length);
         }
         Optional<PooledBuffer> piece = memory.isLong(length) ? memory.writing().tryAcquire() : Optional.empty();
-        return piece.isPresent()
-                ? new LongRecordSink(disk, memory, region, dataOffset, piece.get())
-                : new Direct(memory.staging(), region, dataOffset);
+        if (piece.isEmpty()) {
+            return new Direct(memory.staging(), region, dataOffset);
+        }
+        return region.length() <= memory.writing().bufferBytes()
+                ? new WholeRecordSink(memory.writing(), region, dataOffset, piece.get())
+                : new LongRecordSink(disk, memory, region, dataOffset, piece.get());
     }
 
     /** Takes all that remains in the buffer. */
@@ -128,10 +133,17 @@ abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, L
         region.write(head.position(0).limit(dataOffset), 0);
     }
 
+    /** Puts the head and the padding around the data of a record that is all in memory, and returns the record. */
+    ByteBuffer complete(ByteBuffer record, int dataEnd, RecordHeader header, int[] blockChecksums) {
+        header.encode(record.clear(), blockChecksums);
+        zero(record, record.position(), dataOffset);
+        zero(record, dataEnd, (int) region.length());
+        return record.position(0).limit((int) region.length());
+    }
+
+    /** Fills less than a page with zeros. */
     static void zero(ByteBuffer buffer, int from, int to) {
-        for (int at = from; at < to; at++) {
-            buffer.put(at, (byte) 0);
-        }
+        buffer.put(from, ZEROS, 0, to - from);
     }
 
     /** A short record is collected in memory and written with one call. */
@@ -175,11 +187,7 @@ abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, L
                 writeHead(header, blockChecksums);
                 return;
             }
-            ByteBuffer record = memory().clear();
-            header.encode(record, blockChecksums);
-            zero(record, record.position(), dataOffset);
-            zero(record, dataOffset + collected, (int) region.length());
-            region.write(record.position(0).limit((int) region.length()), 0);
+            region.write(complete(memory(), dataOffset + collected, header, blockChecksums), 0);
         }
     }
 

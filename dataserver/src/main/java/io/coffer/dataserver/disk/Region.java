@@ -55,8 +55,8 @@ public final class Region {
         segment.file().write(data, position(data, at));
     }
 
-    /** The same past the page cache, see {@link LocalDisk#beginWrite}. */
-    void writeUncached(ByteBuffer data, long at) throws IOException {
+    /** The same past the page cache. It waits for the disk, unlike {@link LocalDisk#beginWrite}. */
+    public void writeUncached(ByteBuffer data, long at) throws IOException {
         segment.file().writeUncached(data, position(data, at));
     }
 

@@ -56,11 +56,8 @@ public final class DataserverLimits {
     /** Buffers for chunks that are collected, written or read, per store. */
     public static final long DEFAULT_BUFFER_BYTES = 96L << 20;
 
-    /** What is written at a time past the page cache: long enough for a disk's full rate (decision 0006). */
-    public static final int LONG_WRITE_BYTES = 512 << 10;
-
-    /** Chunks of so many such writes and more are written that way, so that the next one is collected during the one before. */
-    public static final int MIN_LONG_WRITES = 2;
+    /** The size of a write past the page cache: enough for a disk's full rate (decision 0006), and a page for a record's head. */
+    public static final int LONG_WRITE_BYTES = (512 << 10) + RecordLayout.ALIGNMENT;
 
     /** Threads of one disk that wait for such writes; the disk takes no more from more of them. */
     public static final int LONG_WRITE_THREADS = 4;

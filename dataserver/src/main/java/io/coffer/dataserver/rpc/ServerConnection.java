@@ -34,6 +34,7 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
 import java.nio.ByteBuffer;
 import java.security.cert.CertificateException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,6 +60,10 @@ final class ServerConnection implements FrameReceiver {
 
     private boolean refused;
     private @Nullable WriteStream receiving;
+
+    /** The writes that the current read has opened. The commits of short ones follow in the same read. */
+    private final List<WriteStream> unconfirmed = new ArrayList<>();
+
     private long heardNanos = System.nanoTime();
 
     private volatile @Nullable NodeId greetedAs;
@@ -294,7 +299,9 @@ final class ServerConnection implements FrameReceiver {
         }
         WriteStream write = new WriteStream(this, stream, create, descriptor, window, reserved);
         add(write);
-        write.begin();
+        if (write.begin()) {
+            unconfirmed.add(write);
+        }
     }
 
     private void read(int stream, ChunkMessages.Read read) throws ProtocolException {
@@ -427,7 +434,10 @@ final class ServerConnection implements FrameReceiver {
     }
 
     @Override
-    public void pause() {}
+    public void pause() {
+        unconfirmed.forEach(WriteStream::confirmOpened);
+        unconfirmed.clear();
+    }
 
     @Override
     public void closed(String why) {

@@ -7,6 +7,7 @@ import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.chunk.wire.ProtocolException;
 import io.coffer.common.trace.Work;
+import io.coffer.dataserver.chunk.LocalChunkWriter;
 import io.coffer.proto.rpc.ChunkMessages;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
@@ -15,7 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves one write. Steps arrive on the event loop and run in order on one disk thread at a time; an idle stream holds no thread.
+ * Serves one write. Steps arrive on the event loop, which performs those that need only memory. The others run in order on one disk
+ * thread at a time, and an idle stream holds no thread.
  * The stream's reserved window is released when it has ended and holds no more bytes.
  *
  * <p>A slow write releases its window early, and then acquires memory for each piece as it arrives. Otherwise a few hundred slow S3
@@ -56,8 +58,8 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
     /** Whether it has given its window back. */
     private boolean slow;
 
-    /** The fields from here on belong to the thread that runs the steps. */
-    private @Nullable ChunkWriter writer;
+    /** The fields from here on belong to the thread that runs the steps, and to the holder of the lock while none is scheduled. */
+    private @Nullable LocalChunkWriter writer;
 
     private int uncredited;
 
@@ -96,8 +98,29 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
         this.queue = connection.service().threads().writing(descriptor.address().disk());
     }
 
-    void begin() {
+    /** Returns whether the chunk was opened at once. The caller must then call {@link #confirmOpened} soon. */
+    synchronized boolean begin() {
+        try (Work.Scope scope = work.enter()) {
+            writer = connection.service().store().tryCreate(descriptor);
+        } catch (ChunkException | RuntimeException e) {
+            abort(e);
+            return false;
+        }
+        if (writer != null) {
+            return true;
+        }
         enqueue(new Step.Open());
+        return false;
+    }
+
+    /** Sends OPENED, unless the answer to the commit will say the same. */
+    void confirmOpened() {
+        synchronized (this) {
+            if (commitArrived || over) {
+                return;
+            }
+        }
+        connection.send(id, FrameType.OPENED, null);
     }
 
     /** A body of so many bytes is about to come. */
@@ -142,6 +165,9 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
 
     /** @param piece the caller's */
     void data(ByteBuf piece) {
+        if (tryWriteAtOnce(piece)) {
+            return;
+        }
         if (!tryReservePiece(piece.readableBytes())) {
             enqueue(new Step.Overloaded());
             return;
@@ -152,6 +178,23 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
         if (!enqueue(new Step.Write(kept))) {
             kept.release();
         }
+    }
+
+    /** Surplus bytes are left to a disk thread, because they end the writer, which may wait for the disk. */
+    private synchronized boolean tryWriteAtOnce(ByteBuf piece) {
+        if (over
+                || scheduled
+                || writer == null
+                || received > descriptor.length()
+                || !writer.takesWithoutWaiting(piece.readableBytes())) {
+            return false;
+        }
+        try {
+            write(piece);
+        } catch (ChunkException | RuntimeException e) {
+            abort(e);
+        }
+        return true;
     }
 
     void commit(ChunkMessages.Commit commit) {
@@ -194,6 +237,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
     /** Returns whether the step will be done. */
     private boolean enqueue(Step step) {
         boolean start;
+        LocalChunkWriter committing;
         synchronized (this) {
             if (over) {
                 return false;
@@ -202,8 +246,9 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
             steps.add(step);
             start = !scheduled;
             scheduled = true;
+            committing = start && step instanceof Step.Commit ? writer : null;
         }
-        if (start) {
+        if (start && (committing == null || !committing.tryOnCommitter(this::run))) {
             queue.add(this);
         }
         return true;
@@ -221,6 +266,10 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
 
     @Override
     public void refused(RejectedExecutionException why) {
+        abort(why);
+    }
+
+    private void abort(Exception why) {
         end();
         fail(why);
     }
@@ -232,8 +281,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
                 try {
                     perform(step);
                 } catch (ChunkException | RuntimeException e) {
-                    end();
-                    fail(e);
+                    abort(e);
                 }
             }
         }
@@ -252,6 +300,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
             case Step.Write(ByteBuf bytes) -> {
                 try {
                     write(bytes);
+                    releasePiece(bytes.readableBytes());
                 } finally {
                     bytes.release();
                 }
@@ -272,13 +321,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
     private void open() throws ChunkException {
         requireTime(timeoutMillis);
         writer = connection.service().store().create(descriptor);
-        boolean told;
-        synchronized (this) {
-            told = commitArrived;
-        }
-        if (!told) {
-            connection.send(id, FrameType.OPENED, null);
-        }
+        confirmOpened();
     }
 
     private ChunkWriter writer() throws ChunkException {
@@ -292,7 +335,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
     private void write(ByteBuf bytes) throws ChunkException {
         int count = bytes.readableBytes();
         writer().write(bytes.nioBuffer());
-        releasePiece(count);
+
         uncredited += count;
         long missing = descriptor.length() - allowed.get();
         if (missing > 0 && uncredited >= Math.min(missing, window / CREDITS_PER_WINDOW)) {

@@ -18,6 +18,7 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.FileSystem;
+import io.coffer.dataserver.format.RecordLayout;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -175,6 +176,19 @@ public abstract class ChunkStoreContract {
             }
         }
         store = OpenStore.on(files);
+    }
+
+    @Test
+    void chunksOnBothSidesOfEachWayOfWritingAreKept() throws Exception {
+        int page = RecordLayout.ALIGNMENT;
+        int piece = OpenStore.LONG_WRITE_BYTES;
+        for (int border :
+                List.of(RecordLayout.MAX_STAGED_BYTES, piece / 2 - 2 * page, piece - page, piece, 2 * piece)) {
+            for (int length = border - 1; length <= border + 1; length++) {
+                store.put(store.address(length), OpenStore.bytes(length, length));
+                assertThat(store.get(store.address(length), length)).isEqualTo(OpenStore.bytes(length, length));
+            }
+        }
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.coffer.common.io.fault.FaultyFileSystem;
 import io.coffer.common.suite.Suite;
 import io.coffer.dataserver.disk.DiskOptions;
 import io.coffer.dataserver.format.DataserverLimits;
+import io.coffer.dataserver.format.RecordLayout;
 import io.coffer.dataserver.format.SegmentHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -170,12 +171,26 @@ final class ChunkStoreFaultTest {
     }
 
     @Test
+    void aRecordThatFitsALongWriteTakesOneCallWhoseFailureGivesTheDiskUp() throws Exception {
+        int length = OpenStore.LONG_WRITE_BYTES - RecordLayout.ALIGNMENT;
+        store.put(store.address(9), OpenStore.bytes(9, 10));
+        failingRecords(new Fault.InputOutputError()).after(1).times(1);
+
+        store.put(store.address(1), OpenStore.bytes(1, length));
+        refuses(ChunkError.DISK_FAILED, () -> store.put(store.address(2), OpenStore.bytes(2, length)));
+
+        assertThat(state()).isEqualTo(Disk.State.FAILED);
+        assertThat(store.get(store.address(1), length)).isEqualTo(OpenStore.bytes(1, length));
+    }
+
+    @Test
     void aWriterThatGivesUpWaitsForItsLongWrite() throws Exception {
         store.put(store.address(9), OpenStore.bytes(9, 10)); // writes a mark of the epoch, too
         CountDownLatch goOn = new CountDownLatch(1);
         FaultRule rule = failingRecords(new Fault.Before(() -> await(goOn))).times(1);
         ChunkWriter writer = store.store.create(OpenStore.descriptor(store.address(1), LONG));
         writer.write(ByteBuffer.wrap(OpenStore.bytes(1, OpenStore.LONG_WRITE_BYTES)));
+        Awaitility.await().until(() -> rule.fired() == 1);
         Thread givingUp = Thread.ofPlatform().start(writer::close);
         Awaitility.await()
                 .until(() ->

@@ -42,8 +42,8 @@ public final class OpenStore implements AutoCloseable {
 
     private static final long MEMORY_BYTES = 4L << 20;
 
-    /** Small, so that tests write long chunks: those of twice as many bytes and more. */
-    public static final int LONG_WRITE_BYTES = 64 << 10;
+    /** Small, so that tests write long chunks: those of half as many bytes and more. */
+    public static final int LONG_WRITE_BYTES = 160 << 10;
 
     public final ChunkDisk disk;
     public final LocalChunkStore store;

@@ -7,9 +7,11 @@ import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkWriter;
+import io.coffer.common.chunk.remote.ChunkClientOptions;
 import io.coffer.common.io.fault.Attempt;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
+import io.coffer.common.io.fault.FaultRule;
 import io.coffer.common.io.fault.FaultyFileSystem;
 import io.coffer.dataserver.chunk.LocalChunkStore;
 import io.coffer.dataserver.chunk.OpenStore;
@@ -25,6 +27,8 @@ import java.util.function.IntConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A dataserver with two disks, one of which hangs: the other one is read and written as if nothing were wrong. */
 final class HungDiskTest {
@@ -57,8 +61,8 @@ final class HungDiskTest {
         healthy.close();
     }
 
-    private void hang(Attempt.Operation operation) {
-        hanging.inject(operation, new Fault.Before(() -> {
+    private FaultRule hang(Attempt.Operation operation) {
+        return hanging.inject(operation, new Fault.Before(() -> {
             try {
                 answering.await();
             } catch (InterruptedException e) {
@@ -104,8 +108,12 @@ final class HungDiskTest {
     }
 
     private static void write(ChunkStore chunks, OpenStore to, int number) throws Exception {
-        byte[] bytes = OpenStore.bytes(number, CHUNK_BYTES);
-        try (ChunkWriter writer = chunks.create(OpenStore.descriptor(to.address(number), CHUNK_BYTES))) {
+        write(chunks, to, number, CHUNK_BYTES);
+    }
+
+    private static void write(ChunkStore chunks, OpenStore to, int number, int length) throws Exception {
+        byte[] bytes = OpenStore.bytes(number, length);
+        try (ChunkWriter writer = chunks.create(OpenStore.descriptor(to.address(number), length))) {
             writer.write(ByteBuffer.wrap(bytes));
             writer.commit(OpenStore.checksums(bytes)).get();
         }
@@ -160,6 +168,27 @@ final class HungDiskTest {
             answering.countDown();
             wire.awaitNothingHeld();
             await().until(() -> hung.disk.counters().openWriters.getAsInt() == 0);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5_000, 70_000, 100_000, 3 * OpenStore.LONG_WRITE_BYTES})
+    void theEventLoopWaitsForNoKindOfWrite(int length) throws Exception {
+        ChunkServerOptions oneLoop =
+                new ChunkServerOptions(1 << 20, 8 << 20, 4 << 20, 1 << 20, 10, 100, 100, 2, 1, Duration.ofSeconds(10));
+        try (Wire wire = Wire.to(both, null, ChunkClientOptions.DEFAULT, oneLoop)) {
+            ChunkStore chunks = wire.chunks();
+            FaultRule hangs = hang(Attempt.Operation.WRITE);
+            callAtOnce(1, _ -> write(chunks, hung, 1000, length));
+            await().until(() -> hangs.fired() > 0);
+
+            write(chunks, healthy, 100, length);
+
+            answering.countDown();
+            callers.getFirst().join();
+            assertThat(errors).isEmpty();
+            assertThat(hung.get(hung.address(1000), length)).isEqualTo(OpenStore.bytes(1000, length));
+            wire.awaitNothingHeld();
         }
     }
 

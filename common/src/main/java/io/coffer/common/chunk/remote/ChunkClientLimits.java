@@ -10,8 +10,8 @@ final class ChunkClientLimits {
     /** Bytes of one connection handed to Netty and not yet to the kernel; who has more waits. */
     static final int MAX_OUTBOUND_BYTES = 4 << 20;
 
-    /** Fewer written bytes than this wait for company before they are flushed. */
-    static final int FLUSH_BYTES = 64 << 10;
+    /** A write flushes after so many bytes. Each flush wakes a thread here and one on the dataserver. */
+    static final int FLUSH_BYTES = 512 << 10;
 
     /** How often a connection asks whether its peer lives, and looks for streams whose time is up. */
     static final Duration TICK = Duration.ofMillis(500);

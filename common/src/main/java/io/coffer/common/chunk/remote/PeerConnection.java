@@ -148,7 +148,7 @@ final class PeerConnection implements FrameReceiver {
     }
 
     /**
-     * Sends a body once there is room for it.
+     * Queues a body once there is room for it. It leaves with the next flush.
      *
      * @param body gives the {@code bytes} of the frame; asked only then
      */
@@ -162,9 +162,6 @@ final class PeerConnection implements FrameReceiver {
         }
         OutboundFrame frame = OutboundFrame.of(ChunkTransport.ALLOCATOR, FrameType.DATA, stream.id(), null, body.get());
         channel.write(frame).addListener(done -> outbound.release(bytes));
-        if (bytes >= ChunkClientLimits.FLUSH_BYTES) {
-            channel.flush();
-        }
     }
 
     /** The stream is over for its owner; the server is told unless it ended it. */

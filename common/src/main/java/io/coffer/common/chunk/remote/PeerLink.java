@@ -40,6 +40,7 @@ final class PeerLink {
 
     private final ChunkClient client;
     private final DataserverAddress peer;
+    private final boolean bulk;
     private final ReentrantLock lock = new ReentrantLock();
 
     private volatile @Nullable PeerConnection current;
@@ -52,7 +53,9 @@ final class PeerLink {
     private String lastFailure = "";
     private boolean closed;
 
-    PeerLink(ChunkClient client, DataserverAddress peer) {
+    /** @param bulk whether it carries long bodies */
+    PeerLink(ChunkClient client, DataserverAddress peer, boolean bulk) {
+        this.bulk = bulk;
         this.client = client;
         this.peer = peer;
     }
@@ -215,6 +218,10 @@ final class PeerLink {
             if (tls != null) {
                 SslHandler handler = tls.newHandler(channel.alloc(), peer.host(), peer.port());
                 handler.setHandshakeTimeoutMillis(ChunkClientLimits.CONNECT_TIMEOUT.toMillis());
+                if (bulk) {
+                    // A body is encrypted into one buffer, instead of one for each TLS record.
+                    handler.setWrapDataSize(0);
+                }
                 channel.pipeline().addLast(handler);
                 handler.handshakeFuture().addListener(done -> {
                     if (!done.isSuccess()) {

@@ -48,8 +48,8 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
     RemoteChunkStore(ChunkClient client, DataserverAddress peer) {
         this.client = client;
         this.peer = peer;
-        this.small = new PeerLink(client, peer);
-        this.bulk = Stream.generate(() -> new PeerLink(client, peer))
+        this.small = new PeerLink(client, peer, false);
+        this.bulk = Stream.generate(() -> new PeerLink(client, peer, true))
                 .limit(client.options().bulkConnections())
                 .toList();
         this.local = new LocalReads(peer);

@@ -19,8 +19,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a chunk to another node. Bytes are sent as they arrive, within the peer's flow-control credit. A small chunk is held until
- * the commit, so that it takes one packet.
+ * Writes a chunk to another node. Bytes are sent as they arrive, within the peer's flow-control credit. The last bytes are held until
+ * the commit, so that a short chunk leaves in one flush.
  */
 final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
     private final PeerConnection connection;
@@ -40,6 +40,8 @@ final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
 
     /** The caller's. */
     private long written;
+
+    private long flushed;
 
     private boolean over;
 
@@ -108,6 +110,10 @@ final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
                         options.writeTimeout().toNanos());
                 sent += bytes;
                 written += bytes;
+                if (written - flushed >= ChunkClientLimits.FLUSH_BYTES && written < length) {
+                    flushed = written;
+                    connection.flush();
+                }
             }
             done = true;
         } catch (InterruptedException e) {

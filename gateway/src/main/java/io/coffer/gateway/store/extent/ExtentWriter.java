@@ -81,8 +81,8 @@ final class ExtentWriter implements AutoCloseable {
 
     private final List<@Nullable CompletableFuture<Void>> commits = new ArrayList<>();
     /**
-     * The pending opens of a coded write. Its last members get their first bytes late, so their refusals are noticed here while the
-     * extent can still go elsewhere.
+     * The pending opens of a long extent. Members get their first bytes late, so their refusals are noticed here while the extent can
+     * still go elsewhere. A short extent can do so until its end.
      */
     private final List<@Nullable CompletableFuture<Void>> openings = new ArrayList<>();
 
@@ -164,7 +164,7 @@ final class ExtentWriter implements AutoCloseable {
             ChunkWriter writer =
                     places.store(volume.members().get(index).location()).create(chunk);
             writers.set(index, writer);
-            if (encoder != null) {
+            if (chunk.extentLength() > RetryBudget.PER_EXTENT) {
                 openings.set(index, writer.opened());
             }
         } catch (ChunkException e) {
@@ -178,6 +178,7 @@ final class ExtentWriter implements AutoCloseable {
 
     /** Appends the buffer's remaining bytes to the extent; consumes the buffer. */
     void write(ByteBuffer data) throws ChunkException {
+        noticeRefusals();
         if (encoder == null) {
             checksums.getFirst().update(data.duplicate());
             try (FanOutBytes shared = new FanOutBytes(data)) {
@@ -187,7 +188,6 @@ final class ExtentWriter implements AutoCloseable {
             }
             data.position(data.limit());
         } else {
-            noticeRefusals();
             encoder.write(data, this::appendPiece);
         }
         if (!toGoOn().test(this::isAlive)) {

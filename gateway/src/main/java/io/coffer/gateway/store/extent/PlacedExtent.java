@@ -7,6 +7,7 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.gateway.core.error.RequestException;
@@ -35,7 +36,7 @@ public final class PlacedExtent implements AutoCloseable {
     private final Set<VolumeId> refused = new HashSet<>();
 
     private ExtentWriter writer;
-    private @Nullable ByteBuffer kept;
+    private @Nullable PooledBuffer kept;
 
     /** An attempt that doesn't count, but from which all bytes can be read for the next one. */
     private @Nullable ExtentWriter readable;
@@ -54,9 +55,8 @@ public final class PlacedExtent implements AutoCloseable {
         this.length = length;
         this.seal = seal;
         this.writer = placer.open(destination, length, refused);
-        int bytes = (int) Math.min(length, RetryBudget.PER_EXTENT);
-        if (isOnSeveralNodes(writer.volume()) && placer.kept().tryReserve(bytes)) {
-            kept = ByteBuffer.allocate(bytes);
+        if (isOnSeveralNodes(writer.volume())) {
+            kept = placer.kept().tryAcquire(length);
         }
     }
 
@@ -81,10 +81,10 @@ public final class PlacedExtent implements AutoCloseable {
     }
 
     private void keep(ByteBuffer data) throws ChunkException, RequestException {
-        ByteBuffer copy = kept;
-        if (copy == null) {
+        if (kept == null) {
             return;
         }
+        ByteBuffer copy = kept.buffer();
         if (data.remaining() <= copy.remaining()) {
             copy.put(data);
             return;
@@ -119,7 +119,7 @@ public final class PlacedExtent implements AutoCloseable {
     private void move(@Nullable ChunkException failure) throws ChunkException, RequestException {
         ChunkException why = failure;
         while (true) {
-            ByteBuffer bytes = kept;
+            PooledBuffer bytes = kept;
             ExtentWriter source = readable;
             if (bytes == null && source == null) {
                 throw why == null ? new ChunkException(ChunkError.UNAVAILABLE, "a member is gone") : why;
@@ -137,7 +137,7 @@ public final class PlacedExtent implements AutoCloseable {
             writer = placer.open(destination, length, refused);
             try {
                 if (bytes != null) {
-                    writer.write(bytes.duplicate().flip());
+                    writer.write(bytes.buffer().duplicate().flip());
                 } else if (source != null) {
                     reader.readAll(slice(source, length), writer::write);
                 }
@@ -217,10 +217,10 @@ public final class PlacedExtent implements AutoCloseable {
     }
 
     private void release() {
-        ByteBuffer copy = kept;
+        PooledBuffer copy = kept;
         if (copy != null) {
             kept = null;
-            placer.kept().release(copy.capacity());
+            copy.close();
         }
     }
 

@@ -1,26 +1,26 @@
 package io.coffer.gateway.store.extent;
 
-import java.util.concurrent.atomic.AtomicLong;
+import io.coffer.common.io.BufferPool;
+import io.coffer.common.io.PooledBuffer;
+import org.jspecify.annotations.Nullable;
 
-/** Bounds the memory, across all requests, for bytes that are kept for a retry until they are durable. Thread-safe. */
+/**
+ * Lends the memory in which bytes are kept for a retry until they are durable. A write that gets none and loses a member continues
+ * without that member. Thread-safe.
+ */
 final class RetryBudget {
     /** The limit for one extent. A longer extent is not retried once its write has begun. */
     static final int PER_EXTENT = 1 << 20;
 
-    /** The limit for all requests, enough for 64 extents. Beyond it, a write that loses a member continues without that member. */
-    private static final long TOTAL = 64L << 20;
+    /** Short extents have their own buffers, so that many more of them can be kept. */
+    private static final int SHORT_BYTES = 64 << 10;
 
-    private final AtomicLong free = new AtomicLong(TOTAL);
+    private final BufferPool forShort = BufferPool.ofCount(SHORT_BYTES, 512);
+    private final BufferPool forLong = BufferPool.ofCount(PER_EXTENT, 64);
 
-    boolean tryReserve(int bytes) {
-        if (free.addAndGet(-bytes) >= 0) {
-            return true;
-        }
-        free.addAndGet(bytes);
-        return false;
-    }
-
-    void release(int bytes) {
-        free.addAndGet(bytes);
+    /** Returns a buffer for the extent or its first bytes, or null if none is free. */
+    @Nullable
+    PooledBuffer tryAcquire(long extentLength) {
+        return (extentLength <= SHORT_BYTES ? forShort : forLong).tryAcquire().orElse(null);
     }
 }
