@@ -105,6 +105,9 @@ final class JobRunner {
         if (owner && store != null && isPaused(store)) {
             Pass halted = pass;
             pass = halted == null ? null : new Pass(halted.sinceNanos, null, halted.amount, 0);
+            if (cursors != null) {
+                cursors.afterStep(store, ledGroups(), true, ticker.nanos());
+            }
             failuresInARow = 0;
             return POLL;
         }

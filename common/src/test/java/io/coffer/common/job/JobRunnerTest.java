@@ -193,6 +193,7 @@ final class JobRunnerTest {
         run(500, scan, restarted);
         assertThat(List.of(scan.steps, restarted.steps)).containsExactly(10, 0);
         assertThat(scan.runner.status().state()).isEqualTo(State.PAUSED);
+        assertThat(values.texts()).containsEntry("job-cursor/orphan-scan/0", "10");
 
         store.setPaused(JobKind.ORPHAN_SCAN, false);
         run(10, scan);

@@ -40,11 +40,11 @@ public final class Background implements Closeable, Measured {
 
     private final MetricSet metrics = new MetricSet();
     private final Scheduler.Running jobs;
-    private final ExecutorService deleting;
+    private final List<ExecutorService> pools;
 
-    private Background(Scheduler.Running jobs, ExecutorService deleting, List<Measured> measured) {
+    private Background(Scheduler.Running jobs, List<ExecutorService> pools, List<Measured> measured) {
         this.jobs = jobs;
-        this.deleting = deleting;
+        this.pools = pools;
         measured.forEach(metrics::include);
     }
 
@@ -54,7 +54,7 @@ public final class Background implements Closeable, Measured {
      * @param reclaim between looks for extents to delete
      * @param release between looks for parts to release; each is a command
      * @param orphans between comparisons of all disks
-     * @param orphanPage between the pages of one comparison
+     * @param orphanPage between the pages of each disk in one comparison
      * @param orphanAge of the extents compared: above the age from which on groups refuse to commit one, by more
      *     than clocks differ
      * @param buckets between looks for buckets that gateways left on their way
@@ -110,24 +110,30 @@ public final class Background implements Closeable, Measured {
         OrphanNotes notes = new OrphanNotes(calls);
         BackupHold hold = new BackupHold(calls, retention);
         LifecycleTally tally = new LifecycleTally();
-        ExecutorService deleting = deletingThreads();
+        ExecutorService deleting = threads("delete-chunks-", Limits.DELETING_DISKS);
+        ExecutorService listing = threads("scan-chunks-", Limits.DELETING_DISKS);
         Chunks sideBySide = new Chunks(stores, deleting, Limits.DELETES_WAIT);
-        Chunks oneDisk = new Chunks(stores);
+        Chunks scanned = new Chunks(stores, listing, Limits.DELETES_WAIT);
         DiskReporter.Statuses disks =
                 heartbeats.isPresent() ? node -> heartbeats.get().disks(node.id()) : node -> disks(stores, node);
         RepairWatch repair = new RepairWatch(calls, disks, groups, ticker);
         Duration busy = Pace.BUSY_PAUSE;
         Duration age = pace.orphanAge();
         Lock orphans = new ReentrantLock(true);
-        OrphanCollector all = OrphanCollector.ofAll(calls, oneDisk, groups, clock, age, notes);
-        OrphanCollector returned = OrphanCollector.ofReturned(calls, oneDisk, groups, clock, age, notes);
-        OrphanCollector allowed = OrphanCollector.ofAllowed(calls, oneDisk, groups, clock, age, notes);
+        OrphanCollector all = OrphanCollector.ofAll(calls, scanned, groups, clock, age, notes);
+        OrphanCollector returned = OrphanCollector.ofReturned(calls, scanned, groups, clock, age, notes);
+        OrphanCollector allowed = OrphanCollector.ofAllowed(calls, scanned, groups, clock, age, notes);
         BucketPurger purger = new BucketPurger(calls, groups, clock);
         VolumeKeeper keeper = new VolumeKeeper(calls, groups, disks, ticker, policies, heartbeats.isEmpty());
         Rebalancer rebalancer = new Rebalancer(calls, groups, disks, ticker, policies);
         List<Job> ofSystemGroup = List.of(
                 Job.of(JobKind.REPAIR_WATCH, repair, busy, pace.disks()),
-                Job.of(JobKind.ORPHAN_SCAN, holding(orphans, all), pace.orphanPage(), pace.orphans())
+                Job.of(
+                                JobKind.ORPHAN_SCAN,
+                                holding(orphans, all),
+                                () -> all.pause(pace.orphanPage()),
+                                () -> all.isStalled() ? Limits.SILENT_DISK_RETRY : pace.orphans())
+                        .late(all::lateness)
                         .reporting(all::progress)
                         .resuming(all),
                 Job.of(JobKind.RETURNED_DISK_SCAN, holding(orphans, returned), pace.orphanPage(), pace.reclaim())
@@ -171,7 +177,9 @@ public final class Background implements Closeable, Measured {
         ofSystemGroup.forEach(job -> jobs.add(job.forLeaderOf(groups::ledSystemGroup)));
         ofBucketGroups.forEach(job -> jobs.add(job.forLeaderOf(groups::ledBucketGroups)));
         return new Background(
-                scheduler.start(jobs), deleting, List.of(rebalancer, tally, notes, repair, hold, reclaimer));
+                scheduler.start(jobs),
+                List.of(deleting, listing),
+                List.of(rebalancer, tally, notes, repair, hold, reclaimer));
     }
 
     /** The scans for orphans delete on the same disks and record their findings in one value, so their steps take turns. */
@@ -186,15 +194,15 @@ public final class Background implements Closeable, Measured {
         };
     }
 
-    /** One for each disk that is being deleted on, as long as that takes. Deletes of this process' own disks call native code. */
-    private static ExecutorService deletingThreads() {
+    /** Threads that exist only while they have work. They are platform threads, because calls within this process reach native code. */
+    private static ExecutorService threads(String prefix, int count) {
         ThreadPoolExecutor threads = new ThreadPoolExecutor(
-                Limits.DELETING_DISKS,
-                Limits.DELETING_DISKS,
+                count,
+                count,
                 10,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(), // at most one call for each disk
-                Thread.ofPlatform().daemon().name("delete-chunks-", 0).factory());
+                Thread.ofPlatform().daemon().name(prefix, 0).factory());
         threads.allowCoreThreadTimeOut(true);
         return threads;
     }
@@ -217,7 +225,7 @@ public final class Background implements Closeable, Measured {
     @Override
     public void close() {
         jobs.close();
-        deleting.shutdownNow();
-        deleting.close();
+        pools.forEach(ExecutorService::shutdownNow);
+        pools.forEach(ExecutorService::close);
     }
 }

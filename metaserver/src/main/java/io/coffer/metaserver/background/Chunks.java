@@ -13,8 +13,11 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.common.metadata.RefusedException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -173,5 +176,11 @@ final class Chunks {
     /** The store of the node that has the disk; empty if it can't be reached. */
     Optional<ChunkStore> of(Disk disk) {
         return stores.of(disk.node());
+    }
+
+    /** Works on several disks side by side, and waits for all of them. */
+    <T> void onEach(Collection<T> disks, SideBySide.Part<T> part)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        SideBySide.run(executor, disks, part);
     }
 }

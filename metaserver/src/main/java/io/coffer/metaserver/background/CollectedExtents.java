@@ -6,7 +6,7 @@ import java.util.Set;
 
 /**
  * The extents that one search has deleted as orphans on some disk. That these disks lack them is no evidence of a deletion that another disk has
- * missed. Used by one thread.
+ * missed. Thread-safe.
  */
 final class CollectedExtents {
     /** Far more than broken uploads leave. Beyond this number, every extent may be among them. */
@@ -14,13 +14,13 @@ final class CollectedExtents {
 
     private final Set<ExtentId> extents = new HashSet<>();
 
-    void add(ExtentId extent) {
+    synchronized void add(ExtentId extent) {
         if (extents.size() < MAX_EXTENTS) {
             extents.add(extent);
         }
     }
 
-    boolean mayContain(ExtentId extent) {
+    synchronized boolean mayContain(ExtentId extent) {
         return extents.size() >= MAX_EXTENTS || extents.contains(extent);
     }
 }

@@ -40,7 +40,16 @@ final class Limits {
     /** Part rows released by one command. */
     static final int RELEASED_PER_STEP = 1000;
 
-    /** Chunks compared by one step of the orphan collector. */
+    /** The disks that one search for orphans scans side by side. Each keeps up to two pages in memory and a line in the cursor. */
+    static final int SCANNED_DISKS = 256;
+
+    /** A search for orphans asks a disk that did not answer again after this time. */
+    static final Duration SILENT_DISK_RETRY = Duration.ofMinutes(5);
+
+    /** Every disk should be scanned for orphans within this time after the previous search. */
+    static final Duration ORPHAN_DEADLINE = Duration.ofDays(7);
+
+    /** The chunks in one page of a disk that is scanned for orphans. */
     static final int COMPARED_PER_STEP = 1000;
 
     /** Orphaned chunks that one search may delete on a disk without an operator's word, as a fraction of its live bytes: one part in so many. */

@@ -1,10 +1,11 @@
 package io.coffer.metaserver.background;
 
-import io.coffer.common.chunk.ChunkException;
-import io.coffer.common.chunk.ChunkStore;
+import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Member;
 import io.coffer.common.id.DiskId;
+import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.Resumable;
@@ -16,18 +17,20 @@ import io.coffer.common.metadata.account.AccountQuery.ListAccounts;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.time.WallClock;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.UUID;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds chunks that no metadata names, and deletes them: what an upload left that never committed, and what a disk that was away
- * has missed. It compares each disk's old extents with every bucket group, a page per step, disk after disk.
+ * has missed. The disks advance side by side through the ids of their old extents, and each step compares one range of ids with every bucket group.
  *
  * <p>A slow upload can't lose its chunks to it: groups refuse to commit an extent older than a limit, only extents older than
  * that limit and a margin for clocks that differ are looked at, and groups are asked after the disk. An extent that nothing
@@ -37,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * first ({@link OrphanPass}), and what looks like that stays until an operator decides ({@link HeldOrphans}). Used by one thread.
  */
 final class OrphanCollector implements Step, Resumable {
-    private static final Logger LOG = LoggerFactory.getLogger(OrphanCollector.class);
+    private static final ExtentId LAST_EXTENT = new ExtentId(-1, -1);
 
     private final Calls calls;
     private final Chunks chunks;
@@ -47,24 +50,33 @@ final class OrphanCollector implements Step, Resumable {
     private final OrphanNotes notes;
     private final Selection selection;
 
-    /** The disks of the search that is under way. */
-    private Predicate<DiskId> included = any -> false;
+    private final UnknownExtents unknown;
 
+    /** The unfinished disks. One that does not answer keeps its position, also for the next search. */
+    private final Map<DiskId, OrphanPass> passes = new LinkedHashMap<>();
+
+    /** The disks that the search has yet to begin, in the order of their ids. */
+    private final Deque<DiskId> waiting = new ArrayDeque<>();
+
+    /** The disk that the search has begun last; null between searches. */
+    private @Nullable DiskId lastBegun;
+
+    /** Whether this process has chosen the disks of the current search. */
+    private boolean searching;
+
+    private int chosenDisks;
+    private boolean finishedAny;
+    private long foundedMillis;
     private CollectedExtents collected = new CollectedExtents();
 
-    /** The disk that was begun last; null to begin with the first. */
-    private @Nullable DiskId disk;
+    /** The pages that the last step has compared, as an average over the disks under way. */
+    private double pagesPerDisk = 1;
 
-    /** The disk before that one, which is complete; null if there is none. */
-    private @Nullable DiskId previous;
+    /** The end of the previous search, or the first use of this job; 0 before that. */
+    private long endedMillis;
 
-    /** Whether the search continues another leader's, and has not chosen its disks yet. */
-    private boolean resumed;
-
-    private Job.Amount progress = Job.Amount.UNKNOWN;
-
-    /** What is under way on it; null when it is done. */
-    private @Nullable OrphanPass pass;
+    /** The time since which the most neglected disk has been waiting; 0 if it is unknown. */
+    private volatile long oldestMillis;
 
     /** Chooses the disks of a search when it begins. */
     @FunctionalInterface
@@ -90,6 +102,7 @@ final class OrphanCollector implements Step, Resumable {
         this.minAge = minAge;
         this.notes = notes;
         this.selection = selection;
+        this.unknown = new UnknownExtents(calls, groups);
     }
 
     /**
@@ -117,77 +130,186 @@ final class OrphanCollector implements Step, Resumable {
                 calls, chunks, groups, clock, minAge, notes, (map, held) -> returning.look(map)::contains);
     }
 
-    /** Compares one page of one disk. {@code DONE} after the last page of the last disk. */
+    /** Compares one range of extents on all disks. {@code DONE} when no disk that answers is left. */
     @Override
     public Progress run() throws MetadataUnavailableException, RefusedException, InterruptedException {
         if (!groups.leads(GroupId.SYSTEM)) {
-            disk = null;
-            pass = null;
+            passes.clear();
+            lastBegun = null;
+            searching = false;
             return Progress.DONE;
         }
+        noteOldest();
         ClusterMap map = calls.map();
-        OrphanPass current = pass == null ? next(map) : pass;
-        if (current == null) {
-            disk = null;
-            return Progress.DONE;
+        if (!searching) {
+            begin(map);
         }
-        pass = null; // if this step fails, the disk waits for the next search
-        if (current.step(map, clock.millis() - minAge.toMillis()) == Progress.MORE) {
-            pass = current;
+        passes.keySet().removeIf(disk -> isGone(map, disk));
+        while (ready(map).isEmpty() && !waiting.isEmpty()) {
+            beginDisks(map);
+        }
+        List<OrphanPass> ready = ready(map);
+        long bornBefore = clock.millis() - minAge.toMillis();
+        if (ready.isEmpty() || bornBefore <= 0) {
+            return end();
+        }
+        // Counting comes first, so that a disk with too many orphans is known before the others delete.
+        List<OrphanPass> counting =
+                ready.stream().filter(OrphanPass::isCounting).toList();
+        try {
+            compare(map, counting.isEmpty() ? ready : counting, bornBefore);
+        } finally {
+            finishedAny |= passes.values().removeIf(OrphanPass::isOver);
         }
         return Progress.MORE;
     }
 
-    Job.Amount progress() {
-        return progress;
+    private void begin(ClusterMap map) throws MetadataUnavailableException, RefusedException, InterruptedException {
+        List<DiskId> chosen = map.disks().keySet().stream()
+                .filter(selection.of(map, notes.read()))
+                .sorted(Comparator.comparing(DiskId::value))
+                .toList();
+        if (!chosen.isEmpty() || !passes.isEmpty()) {
+            foundedMillis = foundedMillis();
+        }
+        DiskId last = lastBegun;
+        waiting.clear();
+        chosen.stream()
+                .filter(disk -> !passes.containsKey(disk)
+                        && (last == null || disk.value().compareTo(last.value()) > 0))
+                .forEach(waiting::add);
+        chosenDisks = Math.max(chosen.size(), passes.size() + waiting.size());
+        passes.values().forEach(OrphanPass::retry);
+        collected = new CollectedExtents();
+        finishedAny = false;
+        searching = true;
+        if (last == null) {
+            beginDisks(map);
+        }
     }
 
-    /** The last complete disk. A disk is counted before anything on it is deleted, so a successor repeats an incomplete one. */
+    /** Begins the next disks. Memory and the size of the cursor bound their number, and that of the silent disks that keep their positions. */
+    private void beginDisks(ClusterMap map) {
+        passes.keySet().stream().skip(Limits.SCANNED_DISKS).toList().forEach(passes::remove);
+        for (int i = 0; i < Limits.SCANNED_DISKS && !waiting.isEmpty(); i++) {
+            DiskId disk = waiting.remove();
+            lastBegun = disk;
+            if (!isGone(map, disk)) {
+                passes.put(disk, new OrphanPass(disk, endedMillis, chunks, notes));
+            }
+        }
+    }
+
+    private static boolean isGone(ClusterMap map, DiskId id) {
+        Disk disk = map.disks().get(id);
+        return disk == null || map.isGone(new Member.Location(disk.node(), id));
+    }
+
+    private List<OrphanPass> ready(ClusterMap map) {
+        long now = clock.millis();
+        return passes.values().stream()
+                .filter(pass -> !pass.isSilent(now)
+                        && map.answers(new Member.Location(pass.in(map).node(), pass.disk)))
+                .toList();
+    }
+
+    private void compare(ClusterMap map, List<OrphanPass> disks, long bornBefore)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        long now = clock.millis();
+        chunks.onEach(disks, pass -> pass.readAhead(map, bornBefore, now));
+        HeldOrphans held = notes.read();
+        passes.values().forEach(pass -> pass.follow(held));
+        List<OrphanPass> listed = disks.stream()
+                .filter(pass -> !pass.isSilent(now) && !pass.isOver())
+                .toList();
+        ExtentId last = listed.stream()
+                .flatMap(pass -> pass.listing().horizon().stream())
+                .min(Comparator.naturalOrder())
+                .orElse(LAST_EXTENT);
+        Set<ExtentId> suspects = new HashSet<>();
+        double compared = 0;
+        for (OrphanPass pass : listed) {
+            for (ChunkDescriptor chunk : pass.listing().peek(last)) {
+                suspects.add(chunk.address().extent());
+                compared++;
+            }
+        }
+        suspects.removeIf(extent -> extent.birthMillis() >= bornBefore);
+        unknown.retainUnknown(map, suspects);
+        OrphanPass.Comparison found = new OrphanPass.Comparison(map, last, suspects, foundedMillis, collected);
+        chunks.onEach(listed, pass -> pass.apply(found));
+        pagesPerDisk = compared / Limits.COMPARED_PER_STEP / passes.size();
+        for (OrphanPass pass : listed) {
+            pass.advance(map);
+        }
+    }
+
+    private Progress end() {
+        searching = false;
+        lastBegun = null;
+        endedMillis = clock.millis();
+        noteOldest();
+        return Progress.DONE;
+    }
+
+    /** Whether the search has stopped because none of its disks answered, as after a restart of the cluster. */
+    boolean isStalled() {
+        return !finishedAny && !passes.isEmpty();
+    }
+
+    /** The pause after the last step, given the pause for one page on every disk. The rate therefore grows with the number of disks. */
+    Duration pause(Duration perPage) {
+        return Duration.ofNanos((long) (perPage.toNanos() * pagesPerDisk));
+    }
+
+    /** Unfinished disks count with the share of their bytes that was compared. */
+    Job.Amount progress() {
+        double shares =
+                passes.values().stream().mapToDouble(OrphanPass::countedShare).sum();
+        return new Job.Amount(chosenDisks - waiting.size() - passes.size() + (long) shares, chosenDisks);
+    }
+
+    private void noteOldest() {
+        if (endedMillis == 0) {
+            endedMillis = clock.millis();
+        }
+        oldestMillis =
+                passes.values().stream().mapToLong(pass -> pass.sinceMillis).reduce(endedMillis, Math::min);
+    }
+
+    /** Thread-safe. */
+    Duration lateness() {
+        long oldest = oldestMillis;
+        return oldest == 0
+                ? Duration.ZERO
+                : Duration.ofMillis(clock.millis() - oldest).minus(Limits.ORPHAN_DEADLINE);
+    }
+
     @Override
     public String cursor(GroupId group) {
-        DiskId complete = pass == null ? disk : previous;
-        return complete == null ? "" : complete.value().toString();
+        noteOldest();
+        StringBuilder text = new StringBuilder(endedMillis + " " + (lastBegun == null ? "-" : lastBegun) + "\n");
+        passes.values().forEach(pass -> text.append(pass.encode()).append('\n'));
+        return text.toString();
     }
 
     @Override
     public void resume(GroupId group, String cursor) {
-        disk = new DiskId(UUID.fromString(cursor));
-        pass = null;
-        resumed = true;
-    }
-
-    /** The disk behind the one before, in the order of ids. */
-    private @Nullable OrphanPass next(ClusterMap map)
-            throws MetadataUnavailableException, RefusedException, InterruptedException {
-        DiskId before = disk;
-        if (before == null || resumed) {
-            included = selection.of(map, notes.read());
-            collected = new CollectedExtents();
-            resumed = false;
+        passes.clear();
+        lastBegun = null;
+        searching = false;
+        String[] head = cursor.lines().findFirst().orElse("").split(" ", -1);
+        if (head.length != 2) {
+            throw new IllegalArgumentException("not a cursor of an orphan scan: " + head[0]);
         }
-        List<Disk> chosen = map.disks().values().stream()
-                .filter(candidate -> included.test(candidate.id()))
+        List<OrphanPass> stored = cursor.lines()
+                .skip(1)
+                .map(line -> OrphanPass.decode(line, chunks, notes))
                 .toList();
-        List<Disk> left = chosen.stream()
-                .filter(candidate -> before == null || candidate.id().value().compareTo(before.value()) > 0)
-                .toList();
-        previous = before;
-        progress = new Job.Amount(chosen.size() - left.size(), chosen.size());
-        Optional<Disk> next = left.stream()
-                .min(Comparator.comparing(candidate -> candidate.id().value()));
-        if (next.isEmpty()) {
-            return null;
-        }
-        disk = next.get().id();
-        Optional<ChunkStore> store = chunks.of(next.get());
-        if (store.isPresent()) {
-            try {
-                notes.compare(store.get().disks());
-            } catch (ChunkException e) {
-                LOG.debug("disk {} doesn't answer: {}", disk, e.getMessage());
-            }
-        }
-        return new OrphanPass(next.get(), notes.read(), foundedMillis(), calls, chunks, groups, notes, collected);
+        endedMillis = Long.parseLong(head[0]);
+        lastBegun = head[1].equals("-") ? null : DiskId.parse(head[1]);
+        stored.forEach(pass -> passes.put(pass.disk, pass));
+        noteOldest();
     }
 
     /** When these metadata began: the root account is the first thing in them. */

@@ -17,12 +17,15 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.cluster.HeldOrphans.Reason;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -125,41 +128,109 @@ final class OrphanCollectorTest {
     }
 
     @Test
-    void aPassGoesThroughEveryPageOfEveryDiskOnceToCountAndOnceToDelete() throws Exception {
+    void disksAdvanceTogetherAndOnlyOrphansAreLookedUpByName() throws Exception {
+        cluster.upgrade();
         committed(2 * Limits.COMPARED_PER_STEP);
-        orphan();
+        time.advance(Duration.ofSeconds(1));
+        ExtentId orphan = orphan();
         time.advance(Duration.ofHours(26));
-        int steps = pass();
-        assertThat(on(FIRST)).hasSize(2 * Limits.COMPARED_PER_STEP);
-        assertThat(on(SECOND)).hasSize(2 * Limits.COMPARED_PER_STEP);
-        assertThat(steps).isEqualTo(2 * 2 * 3 + 1);
-        assertThat(pass()).as("with nothing to delete").isEqualTo(2 * 3 + 1);
+
+        assertThat(pass())
+                .as("three pages to count, the last one to delete, and the end")
+                .isEqualTo(3 + 1 + 1);
+
+        assertThat(on(FIRST)).hasSize(2 * Limits.COMPARED_PER_STEP).isEqualTo(on(SECOND));
+        assertThat(metadata.calls(ReclaimQuery.FindUnreferenced.class))
+                .hasSize(2 * 2)
+                .containsOnly(new ReclaimQuery.FindUnreferenced(List.of(orphan)));
+        assertThat(metadata.calls(AccountQuery.ListAccounts.class)).hasSize(1);
+        assertThat(pass()).as("with nothing to delete").isEqualTo(3 + 1);
+    }
+
+    private void changeLeader() {
+        String cursor = collector.cursor(GroupId.SYSTEM);
+        collector = collector();
+        collector.resume(GroupId.SYSTEM, cursor);
+    }
+
+    private void oldOrphans(int count) {
+        for (int i = 0; i < count; i++) {
+            orphan();
+        }
+        time.advance(Duration.ofHours(26));
     }
 
     @Test
-    void theNextLeaderContinuesBehindTheLastCompleteDisk() throws Exception {
-        committed(2);
-        orphan();
-        time.advance(Duration.ofHours(26));
-        while (collector.cursor(GroupId.SYSTEM).isEmpty()) {
-            collector.run();
-        }
-        assertThat(on(FIRST)).hasSize(2);
+    void theNextLeaderContinuesWithinTheDisksAndKeepsTheirCounts() throws Exception {
+        oldOrphans(1500);
         collector.run();
         assertThat(collector.progress()).isEqualTo(new Job.Amount(1, 2));
-        String cursor = collector.cursor(GroupId.SYSTEM);
-        assertThat(cursor).isEqualTo("00000000-0000-0002-0000-000000000001");
-        ExtentId later = orphan();
-        time.advance(Duration.ofHours(26));
+        ExtentId position = List.copyOf(cluster.chunks.get(FIRST).keySet()).get(999);
+        String line = " 1800093600000 " + position + " 1000 1800000000000 0 0 1000 1000 0 0\n";
+        assertThat(collector.cursor(GroupId.SYSTEM))
+                .isEqualTo("1800093600000 " + SECOND + "\n" + FIRST + line + SECOND + line);
 
-        collector = collector();
-        collector.resume(GroupId.SYSTEM, cursor);
-        committed(2);
+        changeLeader();
+
+        assertThat(pass()).isEqualTo(2);
+        assertThat(on(FIRST)).as("the last 500 alone would be within the limit").hasSize(1500);
+        assertThat(cluster.heldOrphans().items()).contains(new HeldOrphans.Item(FIRST, Reason.MANY, 1500, 1500, false));
+    }
+
+    @Test
+    void theNextLeaderCountsAgainBeforeItDeletes() throws Exception {
+        committed(10);
+        oldOrphans(1);
+        collector.run();
+        changeLeader();
+        cluster.groups.all().forEach(metadata::lose);
         pass();
+        assertThat(on(FIRST)).hasSize(11);
+    }
 
-        assertThat(on(FIRST)).contains(later);
-        assertThat(on(SECOND)).hasSize(4).doesNotContain(later);
-        assertThat(collector.cursor(GroupId.SYSTEM)).isEmpty();
+    @Test
+    void aRestoreThatIsNoticedAfterTheCountStopsTheDeletion() throws Exception {
+        committed(10);
+        oldOrphans(1);
+        collector.run();
+        cluster.obeyedRevision = 1_000_000;
+        pass();
+        assertThat(on(FIRST)).hasSize(11);
+    }
+
+    @Test
+    void aSilentDiskKeepsItsPositionAndMakesTheScanLate() throws Exception {
+        committed(2500);
+        time.advance(Duration.ofHours(26));
+        collector.run();
+        cluster.broken.put(FIRST, ChunkError.UNAVAILABLE);
+        pass();
+        time.advance(Duration.ofDays(9));
+        pass();
+        changeLeader();
+        assertThat(collector.lateness()).isEqualTo(Duration.ofDays(2));
+
+        cluster.broken.clear();
+        cluster.report(SECOND, Disk.State.FAILED, 1000);
+        assertThat(pass()).as("two of three pages, and the end").isEqualTo(3);
+        assertThat(collector.lateness()).isNegative();
+        time.advance(Duration.ofDays(8));
+        changeLeader();
+        assertThat(collector.lateness()).as("without a further step").isEqualTo(Duration.ofDays(1));
+    }
+
+    @Test
+    void moreDisksThanOneBatchAreAllScannedAlthoughLeadersChange() throws Exception {
+        for (int i = 3; i <= Limits.SCANNED_DISKS + 5; i++) {
+            cluster.addDisk(NODE, new DiskId(new UUID(2, i)));
+        }
+        List<DiskId> listed = new ArrayList<>();
+        cluster.hang = listed::add;
+        collector.run();
+        assertThat(listed).hasSize(Limits.SCANNED_DISKS);
+        changeLeader();
+        pass();
+        assertThat(listed).containsExactlyInAnyOrderElementsOf(cluster.chunks.keySet());
     }
 
     @Test

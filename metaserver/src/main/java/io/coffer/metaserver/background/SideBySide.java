@@ -1,0 +1,47 @@
+package io.coffer.metaserver.background;
+
+import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.common.metadata.RefusedException;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
+
+/** Runs the independent parts of a step concurrently. */
+final class SideBySide {
+    @FunctionalInterface
+    interface Part<T> {
+        void run(T item) throws MetadataUnavailableException, RefusedException, InterruptedException;
+    }
+
+    private SideBySide() {}
+
+    /** Waits for all parts, and then throws the first failure. After an interrupt, parts may still run, so the job must end. */
+    static <T> void run(Executor executor, Collection<T> items, Part<T> part)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        List<FutureTask<T>> tasks = items.stream()
+                .map(item -> new FutureTask<T>(() -> {
+                    part.run(item);
+                    return item;
+                }))
+                .toList();
+        tasks.forEach(executor::execute);
+        Throwable failure = null;
+        for (FutureTask<T> task : tasks) {
+            try {
+                task.get();
+            } catch (ExecutionException e) {
+                failure = failure == null ? e.getCause() : failure;
+            }
+        }
+        switch (failure) {
+            case null -> {}
+            case MetadataUnavailableException e -> throw e;
+            case RefusedException e -> throw e;
+            case InterruptedException e -> throw e;
+            case Error e -> throw e;
+            default -> throw new IllegalStateException("a part of a step failed with a bug", failure);
+        }
+    }
+}
