@@ -165,12 +165,17 @@ public final class Background implements Closeable, Measured {
                         pace.disks()));
         Reclaimer reclaimer = new Reclaimer(calls, sideBySide, groups, clock, hold, policies);
         PartReleaser releaser = new PartReleaser(calls, groups);
-        LifecycleEngine lifecycle = new LifecycleEngine(calls, groups, lifecyclePace, tally);
+        ExecutorService expiring =
+                threads("lifecycle-", Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
+        LifecycleEngine lifecycle = new LifecycleEngine(calls, groups, lifecyclePace, tally, expiring);
         List<Job> ofBucketGroups = List.of(
                 Job.of(JobKind.RECLAIM, reclaimer, busy, pace.reclaim()).late(reclaimer::lateness),
                 Job.of(JobKind.PART_RELEASE, releaser, busy, pace.release()).late(releaser::lateness),
                 Job.of(JobKind.GROUP_VERSIONS, new GroupVersions(calls, groups), busy, pace.volumes()),
-                Job.of(JobKind.LIFECYCLE, lifecycle, lifecyclePace.busyPause(), lifecyclePace.look())
+                Job.of(JobKind.LIFECYCLE, lifecycle, lifecycle::pause, lifecyclePace::look)
+                        .firstAfter(busy)
+                        .resting(lifecycle::restFactor)
+                        .late(lifecycle::lateness)
                         .reporting(lifecycle::progress)
                         .resuming(lifecycle));
         List<Job> jobs = new ArrayList<>();
@@ -178,7 +183,7 @@ public final class Background implements Closeable, Measured {
         ofBucketGroups.forEach(job -> jobs.add(job.forLeaderOf(groups::ledBucketGroups)));
         return new Background(
                 scheduler.start(jobs),
-                List.of(deleting, listing),
+                List.of(deleting, listing, expiring),
                 List.of(rebalancer, tally, notes, repair, hold, reclaimer));
     }
 
@@ -201,7 +206,7 @@ public final class Background implements Closeable, Measured {
                 count,
                 10,
                 TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(), // at most one call for each disk
+                new LinkedBlockingQueue<>(), // at most one call for each disk or group
                 Thread.ofPlatform().daemon().name(prefix, 0).factory());
         threads.allowCoreThreadTimeOut(true);
         return threads;

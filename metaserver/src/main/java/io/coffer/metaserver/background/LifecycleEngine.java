@@ -1,129 +1,172 @@
 package io.coffer.metaserver.background;
 
-import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.id.PartitionId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.Resumable;
 import io.coffer.common.job.Step;
-import io.coffer.common.lifecycle.LifecycleCodec;
-import io.coffer.common.lifecycle.LifecycleRules;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketDocumentReply;
-import io.coffer.common.metadata.bucket.BucketQuery.GetBucketDocument;
 import io.coffer.common.metadata.bucket.BucketQuery.ListBuckets;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.Partition;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.HexFormat;
-import java.util.LinkedHashMap;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the lifecycle rules of buckets to the partitions of the groups that this server leads: each once a day, behind the midnight at
- * which days end, and when its bucket's rules change. The next leader of a group continues the scans that were
- * under way from their cursors, and repeats the finished ones. Two servers that both believe they lead do no harm, because every removal is
- * conditional. Used by one thread.
+ * Applies the lifecycle rules of buckets to the partitions of the groups that this server leads: each once a day, after midnight, and when its
+ * bucket's rules change. The groups work side by side. They share a rate of removals, and go on reading while removals wait for it. Two servers
+ * that both believe they lead do no harm, because every removal is conditional. Used by one thread, except for its lateness.
  */
 final class LifecycleEngine implements Step, Resumable {
-    private static final Logger LOG = LoggerFactory.getLogger(LifecycleEngine.class);
+    private static final Duration DEADLINE = Duration.ofDays(1);
 
     private final Calls calls;
     private final Groups groups;
     private final LifecyclePace pace;
     private final LifecycleTally tally;
+    private final Executor executor;
+    private final Map<GroupId, LifecycleQueue> queues = new ConcurrentHashMap<>();
 
-    /** Taken in turn, so that a small bucket doesn't wait for a large one. */
-    private final Deque<Active> active = new ArrayDeque<>();
+    /** The groups in the order in which they may remove. */
+    private final Set<GroupId> turns = new LinkedHashSet<>();
 
-    /** Partitions of the last page of buckets, to be scanned. */
-    private final Deque<Candidate> candidates = new ArrayDeque<>();
+    /** The removals that the rate allowed at the time below, for at most one second. A batch may overdraw them. */
+    private double credit;
 
-    /** The last scan of partitions that was finished, the latest last. */
-    private final Map<PartitionId, Pass> passes = new LinkedHashMap<>();
-
-    /** The scans that an earlier leader left unfinished, until they are continued here. */
-    private final Map<PartitionId, Position> inherited = new HashMap<>();
+    private long creditMillis;
+    private boolean hasRead;
 
     /** The count of entries looked at when the engine was last idle. */
     private long lookedBefore;
 
-    private String after = "";
+    /** The position of the listing of the buckets; null between listings. */
+    private @Nullable String after = "";
 
-    /** Whether every bucket was looked at, and when. */
-    private boolean listed;
+    private long listingMillis;
 
-    private long listedMillis;
-
-    private record Candidate(Bucket bucket, Partition partition) {}
-
-    /** @param day that it began in */
-    private record Pass(long revision, long day) {}
-
-    /** One line of a cursor. */
-    private record Position(GroupId group, PartitionId partition, Pass pass, String key) {
-        String encode() {
-            String hex = HexFormat.of().formatHex(key.getBytes(StandardCharsets.UTF_8));
-            return partition.value() + " " + pass.revision() + " " + pass.day() + " " + hex + "\n";
-        }
-
-        static Position decode(GroupId group, String line) {
-            String[] fields = line.split(" ", -1);
-            if (fields.length != 4) {
-                throw new IllegalArgumentException("not a position of a lifecycle scan: " + line);
-            }
-            return new Position(
-                    group,
-                    new PartitionId(Long.parseLong(fields[0])),
-                    new Pass(Long.parseLong(fields[1]), Long.parseLong(fields[2])),
-                    new String(HexFormat.of().parseHex(fields[3]), StandardCharsets.UTF_8));
-        }
-    }
-
-    private record Active(Candidate of, LifecycleScan scan, Pass pass, long sinceMillis) {}
-
-    LifecycleEngine(Calls calls, Groups groups, LifecyclePace pace, LifecycleTally tally) {
+    LifecycleEngine(Calls calls, Groups groups, LifecyclePace pace, LifecycleTally tally, Executor executor) {
         this.calls = calls;
         this.groups = groups;
         this.pace = pace;
         this.tally = tally;
+        this.executor = executor;
     }
 
-    /** A step of one scan, or a look for further ones. */
+    /** Lists a page of buckets if that is due, and takes a step in each group. The caller must keep the {@link #pause} between steps. */
     @Override
     public Progress run() throws MetadataUnavailableException, RefusedException, InterruptedException {
-        if (active.size() < Limits.LIFECYCLE_SCANS) {
-            look();
+        boolean waitedForCredit = !canRead();
+        List<GroupId> led = groups.ledBucketGroups();
+        queues.keySet().retainAll(led);
+        turns.retainAll(led);
+        turns.addAll(led);
+        led.forEach(this::queueOf);
+        if (after == null
+                && Math.abs(calls.now() - listingMillis) >= pace.look().toMillis()) {
+            after = "";
         }
-        Active next = active.poll();
-        if (next != null) {
-            try {
-                proceed(next);
-            } catch (MetadataUnavailableException | InterruptedException e) {
-                // It goes on where it was.
-                active.addFirst(next);
-                throw e;
+        hasRead = canRead();
+        if (after != null) {
+            after = led.isEmpty() ? null : list(after);
+        }
+        Set<LifecycleQueue> removing = grantRemovals(waitedForCredit);
+        List<LifecycleQueue> working = queues.values().stream()
+                .filter(queue -> removing.contains(queue) || queue.canRead())
+                .toList();
+        SideBySide.run(executor, working, queue -> queue.step(removing.contains(queue)));
+        tally.underWay(
+                queues.values().stream().mapToInt(LifecycleQueue::underWay).sum());
+        if (after != null || !queues.values().stream().allMatch(LifecycleQueue::isEmpty)) {
+            return Progress.MORE;
+        }
+        after = "";
+        lookedBefore = tally.looked();
+        return Progress.DONE;
+    }
+
+    private LifecycleQueue queueOf(GroupId group) {
+        LifecycleQueue known = queues.get(group);
+        return known != null ? known : takeOver(group, new LifecycleCursor(calls.now(), Map.of()));
+    }
+
+    private LifecycleQueue takeOver(GroupId group, LifecycleCursor cursor) {
+        LifecycleQueue queue = new LifecycleQueue(calls, pace.day(), tally, cursor);
+        queues.put(group, queue);
+        // The buckets of the group may be on pages that were listed before it was led from here.
+        after = "";
+        return queue;
+    }
+
+    /** Returns the position of the next page; null after the last. */
+    private @Nullable String list(String from)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        if (from.isEmpty()) {
+            listingMillis = calls.now();
+        }
+        BucketsReply page = calls.ask(GroupId.SYSTEM, new ListBuckets(null, "", from, "", Limits.BUCKETS_PER_STEP));
+        for (Bucket bucket : page.buckets()) {
+            long revision = bucket.settings().revisionOf(DocumentKind.LIFECYCLE);
+            for (Partition partition : bucket.partitions()) {
+                LifecycleQueue queue = queues.get(partition.group());
+                if (queue != null && revision != 0 && bucket.state() == Bucket.State.ACTIVE) {
+                    queue.offer(bucket, partition, revision);
+                }
             }
         }
-        tally.underWay(active.size());
-        if (active.isEmpty() && candidates.isEmpty() && listed) {
-            listed = false;
-            inherited.clear();
-            lookedBefore = tally.looked();
-            return Progress.DONE;
+        if (page.truncated() && !page.buckets().isEmpty()) {
+            return page.buckets().getLast().qualifiedName();
         }
-        return Progress.MORE;
+        queues.values().forEach(queue -> queue.listingEnded(listingMillis));
+        return null;
+    }
+
+    /** @param waited whether the last pause has paid off the overdraft, whatever the time of day says */
+    private Set<LifecycleQueue> grantRemovals(boolean waited) {
+        long now = calls.now();
+        credit = waited ? Math.max(0, creditAt(now)) : creditAt(now);
+        creditMillis = now;
+        Set<LifecycleQueue> granted = new HashSet<>();
+        for (GroupId group : List.copyOf(turns)) {
+            LifecycleQueue queue = queueOf(group);
+            if (credit >= 0 && queue.nextRemovals() > 0) {
+                credit -= queue.nextRemovals();
+                granted.add(queue);
+                turns.remove(group);
+                turns.add(group);
+            }
+        }
+        return granted;
+    }
+
+    private double creditAt(long millis) {
+        return Math.min(
+                pace.removalsPerSecond(),
+                credit + Math.max(0, millis - creditMillis) / 1000.0 * pace.removalsPerSecond());
+    }
+
+    private boolean canRead() {
+        return after != null || queues.values().stream().anyMatch(LifecycleQueue::canRead);
+    }
+
+    /** The time until the next removal is allowed, if there is nothing else to do. */
+    Duration pause() {
+        return canRead()
+                ? Duration.ZERO
+                : Duration.ofNanos((long) (Math.max(0, -creditAt(calls.now())) * 1e9 / pace.removalsPerSecond()));
+    }
+
+    /** Reading is paced by the time that it takes. */
+    int restFactor() {
+        return hasRead ? Limits.LIFECYCLE_REST : 0;
     }
 
     /** The versions and uploads looked at in this pass. */
@@ -131,149 +174,22 @@ final class LifecycleEngine implements Step, Resumable {
         return new Job.Amount(tally.looked() - lookedBefore, 0);
     }
 
+    Duration lateness() {
+        long now = calls.now();
+        long oldest = queues.entrySet().stream()
+                .filter(entry -> groups.leads(entry.getKey()))
+                .mapToLong(entry -> entry.getValue().dueMillis())
+                .reduce(now, Math::min);
+        return Duration.ofMillis(now - oldest).minus(DEADLINE);
+    }
+
     @Override
     public String cursor(GroupId group) {
-        Map<PartitionId, Position> positions = new TreeMap<>(inherited);
-        for (Active one : active) {
-            Partition partition = one.of().partition();
-            positions.put(
-                    partition.id(),
-                    new Position(
-                            partition.group(),
-                            partition.id(),
-                            one.pass(),
-                            one.scan().completeKey()));
-        }
-        return positions.values().stream()
-                .filter(position ->
-                        position.group().equals(group) && !position.key().isEmpty())
-                .map(Position::encode)
-                .collect(Collectors.joining());
+        return queueOf(group).cursor().encode();
     }
 
     @Override
     public void resume(GroupId group, String cursor) {
-        cursor.lines().map(line -> Position.decode(group, line)).forEach(left -> inherited.put(left.partition(), left));
-        // The buckets of the group may be on pages that were listed before it was led from here.
-        after = "";
-        listed = false;
-    }
-
-    private void look() throws MetadataUnavailableException, RefusedException, InterruptedException {
-        Candidate candidate = candidates.peek();
-        if (candidate != null) {
-            begin(candidate);
-            candidates.remove();
-        } else if (!listed
-                || Math.abs(calls.now() - listedMillis) >= pace.look().toMillis()) {
-            list();
-        }
-    }
-
-    private void list() throws MetadataUnavailableException, RefusedException, InterruptedException {
-        BucketsReply page = calls.ask(GroupId.SYSTEM, new ListBuckets(null, "", after, "", Limits.BUCKETS_PER_STEP));
-        for (Bucket bucket : page.buckets()) {
-            long revision = bucket.settings().revisionOf(DocumentKind.LIFECYCLE);
-            if (revision == 0 || bucket.state() != Bucket.State.ACTIVE) {
-                continue;
-            }
-            Pass pass = new Pass(revision, today());
-            for (Partition partition : bucket.partitions()) {
-                if (groups.leads(partition.group())
-                        && !pass.equals(passes.get(partition.id()))
-                        && active.stream()
-                                .noneMatch(scan -> scan.of().partition().id().equals(partition.id()))) {
-                    candidates.add(new Candidate(bucket, partition));
-                }
-            }
-        }
-        boolean more = page.truncated() && !page.buckets().isEmpty();
-        after = more ? page.buckets().getLast().qualifiedName() : "";
-        listed = !more;
-        listedMillis = calls.now();
-    }
-
-    private long today() {
-        return pace.day().of(calls.now());
-    }
-
-    private void begin(Candidate candidate)
-            throws MetadataUnavailableException, RefusedException, InterruptedException {
-        long now = calls.now();
-        Optional<BucketDocumentReply> document = document(candidate.bucket().id());
-        if (document.isEmpty() || !groups.leads(candidate.partition().group())) {
-            return;
-        }
-        Pass pass = new Pass(document.get().revision(), pace.day().of(now));
-        LifecycleRules rules;
-        try {
-            rules = LifecycleCodec.decode(document.get().content());
-        } catch (IllegalArgumentException e) {
-            LOG.error(
-                    "the lifecycle rules of bucket {} can't be read, and aren't applied",
-                    candidate.bucket().qualifiedName(),
-                    e);
-            remember(candidate.partition().id(), pass);
-            return;
-        }
-        Position left = inherited.remove(candidate.partition().id());
-        String afterKey = "";
-        if (left != null && left.pass().revision() == pass.revision()) {
-            // It keeps the day on which it began, so a scan that began yesterday is followed by a whole one.
-            pass = left.pass();
-            afterKey = left.key();
-        }
-        LifecycleScan scan =
-                new LifecycleScan(calls, candidate.bucket(), candidate.partition(), rules, pace.day(), tally, afterKey);
-        active.add(new Active(candidate, scan, pass, now));
-    }
-
-    private Optional<BucketDocumentReply> document(BucketId bucket)
-            throws MetadataUnavailableException, InterruptedException {
-        try {
-            return Optional.of(calls.ask(GroupId.SYSTEM, new GetBucketDocument(bucket, DocumentKind.LIFECYCLE)));
-        } catch (RefusedException e) {
-            return Optional.empty();
-        }
-    }
-
-    private void proceed(Active current) throws MetadataUnavailableException, InterruptedException {
-        if (!groups.leads(current.of().partition().group()) || isOutdated(current)) {
-            return;
-        }
-        try {
-            if (current.scan().step() == Progress.MORE) {
-                active.addLast(current);
-            } else {
-                finish(current);
-            }
-        } catch (RefusedException e) {
-            // The partition is somewhere else, or gone with its bucket: the next look sees it as it is.
-            LOG.debug(
-                    "bucket {} isn't scanned to its end: {}",
-                    current.of().bucket().qualifiedName(),
-                    e.getMessage());
-        }
-    }
-
-    /** Whether its rules have changed. They are read before every step, because the job may have been paused with removals left. */
-    private boolean isOutdated(Active current) throws MetadataUnavailableException, InterruptedException {
-        return document(current.of().bucket().id())
-                .filter(document -> document.revision() == current.pass().revision())
-                .isEmpty();
-    }
-
-    private void finish(Active done) {
-        tally.scanned(Math.max(0, calls.now() - done.sinceMillis()));
-        remember(done.of().partition().id(), done.pass());
-    }
-
-    private void remember(PartitionId partition, Pass pass) {
-        passes.remove(partition);
-        passes.put(partition, pass);
-        if (passes.size() > Limits.LIFECYCLE_PASSES) {
-            // One that is scanned again the same day finds nothing to do.
-            passes.remove(passes.keySet().iterator().next());
-        }
+        takeOver(group, LifecycleCursor.decode(cursor));
     }
 }

@@ -18,9 +18,4 @@ public record LifecyclePace(Duration look, int removalsPerSecond, LifecycleDay d
             throw new IllegalArgumentException("nothing would be removed");
         }
     }
-
-    /** Between two steps of a scan, each of which removes {@link Limits#REMOVED_PER_STEP} at most. */
-    Duration busyPause() {
-        return Duration.ofSeconds(1).multipliedBy(Limits.REMOVED_PER_STEP).dividedBy(removalsPerSecond);
-    }
 }

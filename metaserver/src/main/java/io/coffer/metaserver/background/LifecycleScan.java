@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One walk over a partition with a bucket's rules: all versions, then all uploads. What goes is removed by the commands that clients use, on
  * the condition that it still is what was seen, so that a step whose outcome is unknown is simply done again, and what was written
- * meanwhile stays. Used by one thread.
+ * meanwhile stays. Used by one thread at a time.
  */
 final class LifecycleScan {
     private final Calls calls;
@@ -103,6 +103,18 @@ final class LifecycleScan {
     /** Whether the work of the last page is done. */
     private boolean readsNext() {
         return removals.isEmpty() && lastRemovals.isEmpty() && aborts.isEmpty();
+    }
+
+    /** The removals for which the next step counts; 0 if it reads. Every command counts for several, because it costs a sync. */
+    int nextRemovals() {
+        int perCommand = Limits.REMOVED_PER_STEP / Limits.ABORTED_PER_STEP;
+        int versions = removals.isEmpty() ? lastRemovals.size() : removals.size();
+        return readsNext()
+                ? 0
+                : Math.clamp(
+                        versions > 0 ? versions : aborts.size() * (long) perCommand,
+                        perCommand,
+                        Limits.REMOVED_PER_STEP);
     }
 
     /** Removes some of what was found, or reads the next page. DONE at the end. */

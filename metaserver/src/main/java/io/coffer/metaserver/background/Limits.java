@@ -130,11 +130,11 @@ final class Limits {
     /** Uploads aborted by one step of a lifecycle scan, by a command each. */
     static final int ABORTED_PER_STEP = 10;
 
-    /** Lifecycle scans that take turns; each keeps a page. */
-    static final int LIFECYCLE_SCANS = 4;
+    /** The lifecycle scans that take turns in a group, for each power of ten in the size of partitions. Each keeps a page. */
+    static final int LIFECYCLE_SCANS = 2;
 
-    /** Finished lifecycle scans remembered, about a hundred bytes each. */
-    static final int LIFECYCLE_PASSES = 100_000;
+    /** After reading, lifecycle rests for this multiple of the time that the step has taken. */
+    static final int LIFECYCLE_REST = 3;
 
     /** Versions that one step of a purge looks at, one to two milliseconds of a group's time: with the pause behind it, 5,000 in a second at most. */
     static final int PURGED_PER_STEP = 100;

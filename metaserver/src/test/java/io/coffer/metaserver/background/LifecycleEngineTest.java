@@ -62,7 +62,8 @@ final class LifecycleEngineTest {
             new Calls(metadata, time, new Random(1)),
             new LedGroups(List.of(partition.group()), group -> leads),
             new LifecyclePace(Duration.ofMinutes(1), 1000, LifecycleDay.REAL),
-            tally);
+            tally,
+            Runnable::run);
 
     @BeforeEach
     void expireAfterADay() {
@@ -142,13 +143,17 @@ final class LifecycleEngineTest {
         while (pages() < 2) {
             assertThat(engine.cursor(partition.group()))
                     .as("while the first page has removals left")
-                    .isEmpty();
+                    .matches("\\d+\n(\\d+ \\d+ \\d+ \n)?");
             engine.run();
         }
         String cursor = engine.cursor(partition.group());
         assertThat(cursor)
-                .isEqualTo("%d %d %d 6b3030393938\n"
-                        .formatted(partition.id().value(), revision(), LifecycleDay.REAL.of(time.millis())));
+                .isEqualTo("%d\n%d %d %d 6b3030393938\n"
+                        .formatted(
+                                time.millis(),
+                                partition.id().value(),
+                                revision(),
+                                LifecycleDay.REAL.of(time.millis())));
         metadata.given().object(bucket, "a", 1);
 
         LifecycleEngine next = successor(cursor);
@@ -156,14 +161,14 @@ final class LifecycleEngineTest {
         assertThat(metadata.calls(ObjectQuery.ListVersions.class)).hasSize(4);
         assertThat(tally.looked()).as("the key before the cursor is skipped").isEqualTo(2000 + 1100);
         assertThat(objects()).isEqualTo(1);
-        assertThat(next.cursor(partition.group())).isEmpty();
+        assertThat(next.cursor(partition.group())).isEqualTo(LifecycleDay.REAL.after(time.millis(), 0) + "\n");
     }
 
     @Test
     void aCursorOfOtherRulesIsIgnored() throws Exception {
         put(3);
         time.advance(Duration.ofMillis(2 * DAY));
-        successor("%d %d 0 7a\n".formatted(partition.id().value(), revision() + 1));
+        successor("1\n%d %d 0 7a\n".formatted(partition.id().value(), revision() + 1));
         assertThat(objects()).isZero();
     }
 
@@ -178,7 +183,8 @@ final class LifecycleEngineTest {
                 new Calls(metadata, time, new Random(2)),
                 new LedGroups(List.of(partition.group()), group -> true),
                 LifecyclePace.DEFAULT,
-                tally);
+                tally,
+                Runnable::run);
         next.resume(partition.group(), cursor);
         while (next.run() == Step.Progress.MORE) {}
         return next;
@@ -327,5 +333,77 @@ final class LifecycleEngineTest {
         runAll();
         assertThat(objects()).isEqualTo(1);
         assertThat(metadata.calls(BucketQuery.GetBucketDocument.class)).hasSize(1);
+    }
+
+    private void bucketWithRule(String name, int objects, int days) {
+        Bucket other = metadata.given().bucket(name, TestGroup.OWNER);
+        metadata.tell(new BucketCommand.SetBucketDocument(other.id(), DocumentKind.LIFECYCLE, rules(days)));
+        for (int i = 0; i < objects; i++) {
+            metadata.given().object(other, "k" + i, 1);
+        }
+    }
+
+    private long expired() {
+        return tally.metrics().value("coffer.lifecycle.objects.expired");
+    }
+
+    @Test
+    void aSmallBucketDoesNotWaitForLargeOnes() throws Exception {
+        for (int i = 0; i < 5; i++) {
+            bucketWithRule("a" + i, 1000, 1);
+        }
+        put(1);
+        time.advance(Duration.ofDays(2));
+        while (objects() > 0) {
+            engine.run();
+        }
+        assertThat(expired()).isLessThan(500);
+    }
+
+    @Test
+    void readingGoesOnWhileRemovalsKeepTheirRate() throws Exception {
+        put(3000);
+        bucketWithRule("kept", 10_000, 9);
+        time.advance(Duration.ofDays(2));
+        long began = time.millis();
+        while (engine.pause().isZero()) {
+            engine.run();
+        }
+        assertThat(tally.metrics().value("coffer.lifecycle.scans"))
+                .as("before the first pause")
+                .isOne();
+        do {
+            assertThat(expired()).isLessThanOrEqualTo(1100 + time.millis() - began);
+            time.advance(engine.pause());
+        } while (engine.run() == Step.Progress.MORE);
+        assertThat(objects()).isZero();
+
+        long looked = tally.looked();
+        successor(engine.cursor(partition.group()));
+        assertThat(tally.looked()).as("a successor skips the large bucket").isEqualTo(looked);
+    }
+
+    @Test
+    void latenessSurvivesAChangeOfLeaderAndEndsWithTheScan() throws Exception {
+        put(250);
+        runAll();
+        long deadline = LifecycleDay.REAL.after(time.millis(), 1);
+        time.advance(Duration.ofMillis(deadline - time.millis()).plusHours(5));
+        assertThat(engine.lateness()).as("without a step").isEqualTo(Duration.ofHours(5));
+
+        engine.resume(partition.group(), engine.cursor(partition.group()));
+        engine.run();
+        assertThat(engine.lateness()).isEqualTo(Duration.ofHours(5));
+        runAll();
+        assertThat(engine.lateness()).isNegative();
+    }
+
+    @Test
+    void aScanThatIsAlwaysRefusedBecomesLate() throws Exception {
+        metadata.lose(partition.group());
+        runAll();
+        time.advance(Duration.ofDays(3));
+        runAll();
+        assertThat(engine.lateness()).isEqualTo(Duration.ofDays(2));
     }
 }

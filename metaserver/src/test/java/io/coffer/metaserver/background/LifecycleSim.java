@@ -148,7 +148,8 @@ final class LifecycleSim {
                     calls,
                     new LedGroups(List.of(TestGroup.GROUP), TestGroup.GROUP::equals),
                     new LifecyclePace(Duration.ofMillis(DAY / 10), 1000, new LifecycleDay(DAY)),
-                    new LifecycleTally()));
+                    new LifecycleTally(),
+                    Runnable::run));
         }
 
         void simulate() throws Exception {
