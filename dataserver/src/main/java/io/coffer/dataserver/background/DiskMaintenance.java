@@ -38,6 +38,10 @@ public final class DiskMaintenance {
     private final ChunkDisk disk;
     private final MaintenanceRates rates;
     private final List<UpkeepJob> jobs;
+    private final WalkPace freeing = new WalkPace();
+    private final WalkPace closing = new WalkPace();
+    private final WalkPace choosing = new WalkPace();
+    private boolean compacting;
     private double compactBytes;
     private double scrubBytes;
     private long sinceCheck = CHECK_SPACE_NANOS;
@@ -57,7 +61,7 @@ public final class DiskMaintenance {
                 job("reporting damaged chunks", this::reportDamaged),
                 job("erasing", this::erase),
                 job("closing idle segments", this::closeIdle),
-                job("freeing", elapsed -> free()),
+                job("freeing", this::free),
                 job("looking at the space", this::checkSpace),
                 job("noting the cluster map", this::storeObeyed),
                 job("probing", elapsed -> disk.speed().probe(elapsed)),
@@ -115,19 +119,24 @@ public final class DiskMaintenance {
         if (sinceClosing >= CLOSE_IDLE_NANOS) {
             sinceClosing = 0;
             disk.reclaim().closeIdleSegments();
+            List.of(freeing, closing, choosing).forEach(WalkPace::wake);
         }
     }
 
-    private void free() throws ChunkException {
-        disk.reclaim().trimFullSegments();
-        disk.reclaim().freeSegments();
+    private void free(long elapsedNanos) throws ChunkException {
+        if (freeing.isDue(disk.compaction().conditions(), elapsedNanos)) {
+            disk.reclaim().trimFullSegments();
+            disk.reclaim().freeSegments();
+        }
     }
 
     private void checkSpace(long elapsedNanos) throws ChunkException {
         sinceCheck += elapsedNanos;
         if (sinceCheck >= CHECK_SPACE_NANOS) {
             sinceCheck = 0;
-            disk.compaction().closeWastefulSegments();
+            if (closing.isDue(disk.compaction().conditions(), CHECK_SPACE_NANOS)) {
+                disk.compaction().closeWastefulSegments();
+            }
             disk.reclaim().checkSpace();
         }
     }
@@ -141,8 +150,11 @@ public final class DiskMaintenance {
 
     private void compact(long elapsedNanos) throws ChunkException {
         compactBytes = paid(compactBytes, rates.compactBytesPerSecond(), elapsedNanos);
-        if (compactBytes >= MIN_STEP_BYTES) {
-            compactBytes -= disk.compaction().step((long) compactBytes);
+        compacting |= choosing.isDue(disk.compaction().conditions(), elapsedNanos);
+        if (compacting && compactBytes >= MIN_STEP_BYTES) {
+            long moved = disk.compaction().step((long) compactBytes);
+            compactBytes -= moved;
+            compacting = moved > 0;
         }
     }
 

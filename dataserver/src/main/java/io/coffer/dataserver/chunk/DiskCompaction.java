@@ -3,6 +3,7 @@ package io.coffer.dataserver.chunk;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkWriter;
+import io.coffer.common.cluster.Disk;
 import io.coffer.dataserver.disk.LocalDisk;
 import io.coffer.dataserver.disk.ScannedRecord;
 import io.coffer.dataserver.disk.Segment;
@@ -83,6 +84,14 @@ public final class DiskCompaction {
             this.segment = segment;
             this.generation = segment.generation();
         }
+    }
+
+    /** While these stay the same, no segment becomes ready for compaction or freeing, unless it is closed for being idle. */
+    public record Conditions(int segments, long changes, Disk.State state, boolean tight, boolean paused) {}
+
+    public Conditions conditions() {
+        return new Conditions(
+                disk.segments().size(), uses.changes(), disk.health().state(), disk.isTight(), paused.getAsBoolean());
     }
 
     /** Suspends compaction whenever the condition holds. Each move is a commit, which raises the disk's sequence. */

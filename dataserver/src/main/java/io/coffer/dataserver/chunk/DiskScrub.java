@@ -17,7 +17,6 @@ import io.coffer.dataserver.index.IndexException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +88,6 @@ public final class DiskScrub {
         if (count > 0) {
             disk.segments().stream()
                     .map(Segment::id)
-                    .sorted()
                     .skip(Math.floorMod(random, count))
                     .findFirst()
                     .ifPresent(id -> lastSegment = id - 1);
@@ -164,10 +162,10 @@ public final class DiskScrub {
     }
 
     private @Nullable Segment next() {
-        return disk.segments().stream()
-                .filter(segment -> segment.kind() == SegmentHeader.Kind.DATA && segment.id() > lastSegment)
+        return disk.segmentsAfter(lastSegment)
+                .filter(segment -> segment.kind() == SegmentHeader.Kind.DATA)
                 .filter(segment -> segment.phase() != Segment.Phase.FREE && segment.phase() != Segment.Phase.GONE)
-                .min(Comparator.comparingLong(Segment::id))
+                .findFirst()
                 .orElse(null);
     }
 

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class SegmentUses {
     private final Map<Long, SegmentUse> uses = new ConcurrentHashMap<>();
     private final AtomicLong liveBytes = new AtomicLong();
+    private final AtomicLong changes = new AtomicLong();
 
     /** Returns the use of the segment's given generation, ignoring other generations. */
     SegmentUse of(long segment, long generation) {
@@ -58,6 +59,7 @@ final class SegmentUses {
     }
 
     private void count(long bytes, @Nullable SegmentUse before) {
+        changes.incrementAndGet();
         liveBytes.addAndGet(bytes - (before == null ? 0 : before.liveBytes()));
     }
 
@@ -78,6 +80,10 @@ final class SegmentUses {
             }
         });
         return members;
+    }
+
+    long changes() {
+        return changes.get();
     }
 
     long liveBytes() {

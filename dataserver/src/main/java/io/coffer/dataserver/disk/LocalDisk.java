@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -137,9 +138,14 @@ public final class LocalDisk implements AutoCloseable {
         return health;
     }
 
-    /** Every segment there is, in no order. */
+    /** Every segment there is, in the order of their ids. */
     public Collection<Segment> segments() {
         return table.all();
+    }
+
+    /** The segments with higher ids, in ascending order. */
+    public Stream<Segment> segmentsAfter(long id) {
+        return table.after(id);
     }
 
     public @Nullable Segment segment(long id) {

@@ -13,12 +13,14 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +38,7 @@ final class SegmentTable {
     private final long marksBytes;
     private final RandomGenerator random;
 
-    private final Map<Long, Segment> segments = new ConcurrentHashMap<>();
+    private final NavigableMap<Long, Segment> segments = new ConcurrentSkipListMap<>();
     private final AtomicLong nextId = new AtomicLong(1);
 
     /** Segments without an owner. Those for data are either sparse, or recycled with all their blocks. Each queue is guarded by itself. */
@@ -129,11 +131,7 @@ final class SegmentTable {
 
     /** Inspects the files of at most so many segments with ids above {@code after}; returns where to go on, which is 0 after the last one. */
     long inspectFiles(long after, int limit) {
-        List<Segment> next = segments.values().stream()
-                .filter(segment -> segment.id() > after)
-                .sorted(Comparator.comparingLong(Segment::id))
-                .limit(limit)
-                .toList();
+        List<Segment> next = after(after).limit(limit).toList();
         next.forEach(open::inspect);
         return next.size() < limit ? 0 : next.getLast().id();
     }
@@ -155,6 +153,12 @@ final class SegmentTable {
     @Nullable
     Segment get(long id) {
         return segments.get(id);
+    }
+
+    Stream<Segment> after(long id) {
+        // A stream of a tail map would count all its entries first.
+        return Stream.iterate(segments.higherEntry(id), Objects::nonNull, entry -> segments.higherEntry(entry.getKey()))
+                .map(Map.Entry::getValue);
     }
 
     Collection<Segment> all() {

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.accesslog;
 
+import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.access.request.Request;
@@ -9,6 +10,8 @@ import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketService;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,21 +62,29 @@ public final class LogConfigurations {
     /** After the change nobody would look for what a dead gateway has left in the old target. A target in trouble does not prevent the change. */
     private void deliverBeforeChange(Bucket bucket) {
         try {
-            deliver(bucket, Long.MAX_VALUE);
+            deliver(bucket, Long.MAX_VALUE, new HashSet<>());
         } catch (RequestException e) {
             LOG.debug("the access log of {} cannot be completed now: {}", bucket.name(), e.getMessage());
         }
     }
 
-    /** Completes the objects under the prefix of a bucket's log that were due before some time, and returns their number. */
-    int deliver(Bucket source, long dueBeforeMillis) throws RequestException {
+    /** A prefix in a target bucket, which many sources may share. */
+    record Destination(BucketId target, String prefix) {}
+
+    /**
+     * Completes the objects under the prefix of a bucket's log that were due before some time, and returns their number.
+     *
+     * @param visited the destinations to skip, to which this one is added
+     */
+    int deliver(Bucket source, long dueBeforeMillis, Set<Destination> visited) throws RequestException {
         BucketLoggingStatus.Stored logging = find(source);
         if (logging == null) {
             return 0;
         }
         Bucket target = metadata.bucket(logging.target());
-        return target.owner().equals(source.owner())
-                ? uploads.completeDue(target, LogRoute.of(source, logging).prefix(), dueBeforeMillis)
+        String prefix = LogRoute.of(source, logging).prefix();
+        return target.owner().equals(source.owner()) && visited.add(new Destination(target.id(), prefix))
+                ? uploads.completeDue(target, prefix, dueBeforeMillis)
                 : 0;
     }
 }

@@ -9,6 +9,8 @@ import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.object.BucketService;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,12 +50,13 @@ final class LogSweeper {
     }
 
     void round(LongPredicate isMine) throws RequestException {
+        Set<LogConfigurations.Destination> visited = new HashSet<>();
         String after = "";
         while (true) {
             BucketsReply page = buckets.list(null, "", after, "", PAGE);
             for (Bucket bucket : page.buckets()) {
                 if (AccessLog.isOn(bucket) && isMine.test(bucket.id().value())) {
-                    sweep(bucket);
+                    sweep(bucket, visited);
                 }
                 after = bucket.qualifiedName();
             }
@@ -63,9 +66,9 @@ final class LogSweeper {
         }
     }
 
-    private void sweep(Bucket source) {
+    private void sweep(Bucket source, Set<LogConfigurations.Destination> visited) {
         try {
-            ledger.countObjects(configurations.deliver(source, clock.millis() - GRACE.toMillis()));
+            ledger.countObjects(configurations.deliver(source, clock.millis() - GRACE.toMillis(), visited));
         } catch (RequestException e) {
             LOG.debug("the access log of {} cannot be looked at now: {}", source.name(), e.getMessage());
         }

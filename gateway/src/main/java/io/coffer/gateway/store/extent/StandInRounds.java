@@ -40,6 +40,7 @@ public final class StandInRounds {
     private static final Logger LOG = LoggerFactory.getLogger(StandInRounds.class);
 
     private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(3);
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
     private static final int PAGE = 256;
 
     /** Enough to overlap the syncs and round trips, and few beside the requests of clients. */
@@ -60,6 +61,8 @@ public final class StandInRounds {
     private final Deque<GroupId> groups = new ArrayDeque<>();
 
     private @Nullable ExtentId after;
+    private long listed;
+    private Duration pause = BETWEEN_ROUNDS;
 
     private StandInRounds(
             GatewayShare.Source share, MetadataService metadata, ClusterMapCache maps, StandInCoder coder) {
@@ -78,7 +81,7 @@ public final class StandInRounds {
             StandInCoder coder) {
         StandInRounds rounds = new StandInRounds(share, metadata, maps, coder);
         Scheduler.Running job =
-                scheduler.start(Job.of(JobKind.ERASURE_CODING, rounds::step, Duration.ZERO, BETWEEN_ROUNDS)
+                scheduler.start(Job.of(JobKind.ERASURE_CODING, rounds::step, () -> Duration.ZERO, () -> rounds.pause)
                         .firstAfter(BETWEEN_ROUNDS)
                         .reporting(() -> new Job.Amount(rounds.coded.sum(), 0)));
         return () -> {
@@ -117,6 +120,7 @@ public final class StandInRounds {
     private @Nullable ExtentId page(GroupId group) throws RequestException, RefusedException, InterruptedException {
         List<ExtentSlice> page =
                 metadata.query(group, new ListStandIns(after, PAGE)).extents();
+        listed += page.size();
         LongPredicate isMine = share.get();
         for (ExtentSlice standIn : page) {
             if (isMine.test(standIn.extent().low())) {
@@ -144,6 +148,8 @@ public final class StandInRounds {
         free.acquire(AT_A_TIME);
         free.release(AT_A_TIME);
         long count = coded.sumThenReset();
+        pause = pauseAfter(listed, count);
+        listed = 0;
         if (count > 0) {
             LOG.info("{} extents that were kept as copies are erasure-coded now", count);
         }
@@ -152,5 +158,11 @@ public final class StandInRounds {
             throw failed instanceof RuntimeException ? failed : new JobException(String.valueOf(failed.getMessage()));
         }
         return Step.Progress.DONE;
+    }
+
+    /** A backlog that cannot be coded is listed at a thousand extents a second. Coding one extent costs more than listing a page. */
+    static Duration pauseAfter(long listed, long coded) {
+        return Duration.ofMillis(
+                Math.clamp(listed - coded * PAGE, BETWEEN_ROUNDS.toMillis(), LONGEST_PAUSE.toMillis()));
     }
 }

@@ -14,6 +14,7 @@ import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.common.metadata.upload.UploadCommand;
+import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.gateway.MemoryGateways;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.error.RequestException;
@@ -437,5 +438,14 @@ class AccessLogsTest {
         owner.ok("HEAD", "/data", "");
         deliver();
         assertThat(lines()).hasSize(1);
+    }
+
+    @Test
+    void aPrefixThatSourcesShareIsSweptOnce() throws Exception {
+        owner.ok("PUT", "/more", "");
+        owner.ok("PUT", "/more?logging", status("logs", ""));
+        store.metadata.forgetCalls();
+        logs().sweeper().round(_ -> true);
+        assertThat(store.metadata.calls(UploadQuery.ListUploads.class)).hasSize(1);
     }
 }
