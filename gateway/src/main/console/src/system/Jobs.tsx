@@ -54,7 +54,9 @@ export function Jobs() {
       </Text>
       <DataTable
         label={t.jobs}
-        rows={rowsOf(query, ({ items }) => items.toSorted((a, b) => rank(a) - rank(b) || b.lateSeconds - a.lateSeconds))}
+        rows={rowsOf(query, ({ items }) =>
+          items.toSorted((a, b) => rank(a) - rank(b) || b.lateSeconds - a.lateSeconds),
+        )}
         rowKey={(job) => job.name}
         empty={<Empty icon={ListChecks} title={t.noJobs} />}
         columns={[

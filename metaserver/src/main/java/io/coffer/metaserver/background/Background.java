@@ -132,7 +132,7 @@ public final class Background implements Closeable, Measured {
                                 JobKind.ORPHAN_SCAN,
                                 holding(orphans, all),
                                 () -> all.pause(pace.orphanPage()),
-                                () -> all.isStalled() ? Limits.SILENT_DISK_RETRY : pace.orphans())
+                                () -> all.isStalled() ? pace.reclaim() : pace.orphans())
                         .late(all::lateness)
                         .reporting(all::progress)
                         .resuming(all),

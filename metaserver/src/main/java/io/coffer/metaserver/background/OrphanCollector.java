@@ -247,7 +247,9 @@ final class OrphanCollector implements Step, Resumable {
     private Progress end() {
         searching = false;
         lastBegun = null;
-        endedMillis = clock.millis();
+        if (!isStalled()) {
+            endedMillis = clock.millis();
+        }
         noteOldest();
         return Progress.DONE;
     }
