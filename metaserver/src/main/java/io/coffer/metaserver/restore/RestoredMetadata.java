@@ -24,6 +24,7 @@ import io.coffer.metaserver.query.MapListener;
 import io.coffer.metaserver.query.SystemGroupQueries;
 import io.coffer.metaserver.rules.BucketGroupRules;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.account.AccountIndexes;
 import io.coffer.metaserver.state.bucket.BucketRows;
 import io.coffer.metaserver.state.bucket.StoredBucket;
 import io.coffer.metaserver.state.bucket.StoredPartition;
@@ -178,7 +179,7 @@ public final class RestoredMetadata implements AutoCloseable {
             Map<VolumeId, VolumeKind> needed = runs.move();
             // A pack proves that the upgrade was finished after the backup, and earlier releases would misread it.
             int version = runs.usesLaterPacks() ? KnownVersions.DISK_FAULTS : KnownVersions.FIRST;
-            ClusterVersionRules.raise(system, version);
+            AccountIndexes.raiseVersion(system, version);
             needed.putAll(successors.choose());
             successors.replace(map.adopt(survey, needed), nowMillis);
             Map<GroupId, Map<Long, StoredPartition>> partitions =

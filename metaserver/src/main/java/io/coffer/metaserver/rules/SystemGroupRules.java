@@ -17,6 +17,7 @@ import io.coffer.common.metadata.rate.SetRates;
 import io.coffer.common.metadata.rewrite.ConversionCommand;
 import io.coffer.common.metadata.usage.UsageCommand;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.account.AccountIndexes;
 import io.coffer.metaserver.state.account.AccountRules;
 import io.coffer.metaserver.state.bucket.BucketRules;
 import io.coffer.metaserver.state.bucket.ConversionRules;
@@ -36,6 +37,7 @@ public final class SystemGroupRules implements GroupRules {
     public Reply apply(Transaction tx, Stamp stamp, RequestId request, Command<?> command) throws RefusedException {
         UsageRules.prepareFor(tx, stamp, command);
         return switch (command) {
+            case ClusterCommand.RaiseClusterVersion c -> AccountIndexes.raiseVersion(tx, c.version());
             case ClusterCommand<?> c -> ClusterRules.apply(tx, stamp, c);
             case AccountCommand<?> c -> AccountRules.apply(tx, stamp, c);
             case IdentityCommand c -> IdentityRules.apply(tx, stamp, c);

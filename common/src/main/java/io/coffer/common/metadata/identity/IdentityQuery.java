@@ -198,15 +198,27 @@ public sealed interface IdentityQuery<R extends Reply> extends SystemGroupQuery<
         }
     }
 
-    /** At most {@code limit} accounts whose names follow {@code after}, of one tenant or, with an empty name, of the cluster. */
-    record PageAccounts(String tenant, String after, int limit) implements IdentityQuery<AccountsReply> {
+    /**
+     * At most {@code limit} accounts whose names follow {@code after}, of one tenant or, with an empty name, of the cluster.
+     *
+     * @param email if not empty, only the accounts that may have this address; an empty tenant then means the accounts without one
+     */
+    record PageAccounts(String tenant, String after, int limit, String email) implements IdentityQuery<AccountsReply> {
+        public PageAccounts(String tenant, String after, int limit) {
+            this(tenant, after, limit, "");
+        }
+
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getPageAccountsBuilder().setTenant(tenant).setAfter(after).setLimit(limit);
+            envelope.getPageAccountsBuilder()
+                    .setTenant(tenant)
+                    .setEmail(email)
+                    .setAfter(after)
+                    .setLimit(limit);
         }
 
         public static PageAccounts fromMessage(QueryMessages.PageAccounts m) {
-            return new PageAccounts(m.getTenant(), m.getAfter(), m.getLimit());
+            return new PageAccounts(m.getTenant(), m.getAfter(), m.getLimit(), m.getEmail());
         }
     }
 

@@ -49,7 +49,7 @@ public final class KnownAccounts {
     /** Asks the system group at most once for each thing that is looked for. Used by one thread. */
     public final class Now implements Accounts {
         private final Map<SystemGroupQuery<AccountReply>, Optional<Account>> found = new HashMap<>();
-        private final Map<String, List<Account>> ofTenants = new HashMap<>();
+        private final Map<List<String>, List<Account>> ofTenants = new HashMap<>();
         private @Nullable List<Account> all;
 
         private Now() {}
@@ -63,10 +63,11 @@ public final class KnownAccounts {
                             .toList();
         }
 
-        /** Addresses have no index, so this reads the accounts of the tenant, or all accounts for those without a tenant. */
+        /** Before cluster version 6 addresses have no index, so this reads the accounts of the tenant, or all accounts. */
         @Override
         public List<Account> withEmail(String address, String tenant) throws RequestException {
-            return (tenant.isEmpty() ? all() : ofTenant(tenant))
+            boolean indexed = all == null && !address.isEmpty() && metadata.hasReached(KnownVersions.DISK_FAULTS);
+            return (tenant.isEmpty() && !indexed ? all() : ofTenant(tenant, indexed ? address : ""))
                     .stream()
                             .filter(account -> account.tenant().equals(tenant)
                                     && account.email().equalsIgnoreCase(address))
@@ -89,17 +90,17 @@ public final class KnownAccounts {
             return account;
         }
 
-        private List<Account> ofTenant(String tenant) throws RequestException {
-            List<Account> accounts = ofTenants.get(tenant);
+        private List<Account> ofTenant(String tenant, String address) throws RequestException {
+            List<Account> accounts = ofTenants.get(List.of(tenant, address));
             if (accounts == null) {
                 accounts = new ArrayList<>();
                 List<Account> page;
                 do {
                     String after = accounts.isEmpty() ? "" : accounts.getLast().name();
-                    page = list(new IdentityQuery.PageAccounts(tenant, after, IdentityQuery.MAX_PAGE));
+                    page = list(new IdentityQuery.PageAccounts(tenant, after, IdentityQuery.MAX_PAGE, address));
                     accounts.addAll(page);
                 } while (page.size() == IdentityQuery.MAX_PAGE);
-                ofTenants.put(tenant, accounts);
+                ofTenants.put(List.of(tenant, address), accounts);
             }
             return accounts;
         }

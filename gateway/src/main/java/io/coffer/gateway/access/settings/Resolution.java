@@ -6,6 +6,7 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.gateway.core.cache.Caches;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.BuiltInProfiles;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** What the levels resolve to at one revision of the catalog; each is worked out when it is first asked for. Thread-safe. */
 final class Resolution {
     /** Of each kind. Levels that say nothing share the switches of the level above, so most cost only an entry. */
-    private static final int MAX_REMEMBERED = 20_000;
+    private static final int MAX_REMEMBERED = Caches.bucketCapacity();
 
     private final StoredLayers stored;
     private final long revision;

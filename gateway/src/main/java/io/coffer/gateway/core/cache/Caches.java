@@ -9,7 +9,15 @@ import java.util.function.ToIntBiFunction;
  * count of failed logins. A function that is given to {@code compute} or its relatives holds a lock, and must not block.
  */
 public final class Caches {
+    private static final int MIN_BUCKETS = 20_000;
+    private static final int HEAP_BYTES_PER_BUCKET = 16 << 10;
+
     private Caches() {}
+
+    /** The capacity of a cache with a small entry for each bucket or account in use. A heap of 2 GiB gives more than 100,000. */
+    public static int bucketCapacity() {
+        return Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_BUCKET, MIN_BUCKETS, Integer.MAX_VALUE);
+    }
 
     public static <K, V> ConcurrentMap<K, V> ofEntries(int maxEntries) {
         return Caffeine.newBuilder()

@@ -90,7 +90,10 @@ public final class JsonReader {
             }
             return value;
         } catch (StreamConstraintsException e) {
-            throw JsonException.malformed("it is nested too deeply");
+            throw JsonException.overLimit(
+                    String.valueOf(e.getMessage()).contains("nesting depth")
+                            ? "it is nested too deeply"
+                            : "it has a number or a name that is too long");
         } catch (JacksonException e) {
             throw malformed(text, e.getLocation());
         }

@@ -39,7 +39,13 @@ public record LifecycleConfiguration(List<LifecycleRule> rules) {
     public static LifecycleConfiguration parse(ByteBuffer document, RandomGenerator random) throws RequestException {
         List<XmlElement> elements =
                 XmlElement.parse(document, ROOT).only(Set.of(RULE)).children(RULE);
-        if (elements.isEmpty() || elements.size() > LifecycleRules.MAX_RULES) {
+        if (elements.size() > LifecycleRules.MAX_RULES) {
+            throw new RequestException(
+                    RequestError.MALFORMED_XML,
+                    "A lifecycle configuration has at most " + LifecycleRules.MAX_RULES + " rules, but this one has "
+                            + elements.size() + ".");
+        }
+        if (elements.isEmpty()) {
             throw XmlElement.malformed();
         }
         boolean filtered = elements.getFirst().has(LifecycleRuleReader.FILTER);

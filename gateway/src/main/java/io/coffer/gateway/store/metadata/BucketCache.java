@@ -7,6 +7,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketName;
+import io.coffer.gateway.core.cache.Caches;
 import io.coffer.gateway.core.cache.Recent;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -23,7 +24,7 @@ public final class BucketCache {
     static final long MAX_AGE_MILLIS = Recent.MAX_AGE_MILLIS;
 
     /** About half a kilobyte each. */
-    private static final int MAX_REMEMBERED = 10_000;
+    private static final int MAX_REMEMBERED = Caches.bucketCapacity();
 
     private final BucketLookups questions;
     private final MetadataService metadata;

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.bucket.BucketDocumentReply;
 import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.time.Ticker;
+import io.coffer.gateway.core.cache.Caches;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.policy.BucketPolicy;
 import java.nio.ByteBuffer;
@@ -21,16 +22,16 @@ import org.jspecify.annotations.Nullable;
  * holds the most. Thread-safe.
  */
 public final class BucketDocuments {
-    /** Documents kept. */
-    static final int MAX_DOCUMENTS = 10_000;
+    /** The least that an entry is charged, for its key and its parsed form. */
+    private static final long ENTRY_BYTES = 1600;
 
     /** Bytes of the documents that are kept, as they are stored, or as they are parsed for policies, which swell most. */
-    static final long MAX_BYTES = 32L << 20;
+    static final long MAX_BYTES = Math.max(32L << 20, ENTRY_BYTES * Caches.bucketCapacity());
 
     private final MetadataService metadata;
     private final BucketCache buckets;
-    private final BoundedCache<Name, Kept> kept = new BoundedCache<>(
-            MAX_BYTES, one -> Math.max(one.bytes, MAX_BYTES / MAX_DOCUMENTS), Kept::owner, Ticker.SYSTEM);
+    private final BoundedCache<Name, Kept> kept =
+            new BoundedCache<>(MAX_BYTES, one -> Math.max(one.bytes, ENTRY_BYTES), Kept::owner, Ticker.SYSTEM);
 
     private record Name(BucketId bucket, DocumentKind kind) {}
 

@@ -109,18 +109,22 @@ class KnownAccountsTest {
         assertThat(now.withEmail("ONE@example.org", "campus")).containsExactly(BEN.withTenant("campus"));
         assertThat(now.knows(new PrincipalName.OfAccount(ANN.id()))).isTrue();
         assertThat(now.knows(new PrincipalName.User(ANN.id(), "ann"))).isTrue();
-        assertThat(group.calls(AccountQuery.ListAccounts.class)).isEmpty();
         assertThat(now.withEmail("one@example.org", "")).containsExactly(ANN);
+        group.tell(new AccountCommand.DeleteAccount(ANN.id()));
+        assertThat(accounts.now().withEmail("one@example.org", "")).isEmpty();
+        assertThat(group.calls(AccountQuery.ListAccounts.class)).isEmpty();
+        assertThat(group.calls(IdentityQuery.PageAccounts.class))
+                .noneMatch(query -> query.email().isEmpty());
     }
 
     @Test
-    void aListCostsOneQuestionHoweverManyItNames() throws Exception {
+    void aListCostsTheSameHoweverManyItNames() throws Exception {
         KnownAccounts.Now now = accounts.now();
         assertThat(group.calls()).isEmpty();
         for (int i = 0; i < 10; i++) {
             now.withEmail("one@example.org", "");
             now.withCanonicalId("nobody");
         }
-        assertThat(group.calls()).hasSize(1);
+        assertThat(group.calls()).as("the cluster version and the list").hasSize(2);
     }
 }

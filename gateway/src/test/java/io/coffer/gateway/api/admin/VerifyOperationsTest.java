@@ -15,6 +15,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.metaserver.machine.TestGroup;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -75,5 +76,13 @@ class VerifyOperationsTest extends AdminFixture {
         for (String token : List.of("%%", "AAAA", "bnVsbA==", "e30=")) {
             refused(run("POST", "/v1/verify", "{\"after\":\"" + token + "\"}"), 400, "InvalidArgument");
         }
+    }
+
+    @Test
+    void aBodyBeyondTheLimitsOfJsonIsToldTheCause() {
+        Map.of("[".repeat(20) + "]".repeat(20), "nested too deeply", "9".repeat(2000), "too long")
+                .forEach((value, cause) -> assertThat(run("POST", "/v1/verify", "{\"prefix\":" + value + "}")
+                                .text())
+                        .contains(cause));
     }
 }

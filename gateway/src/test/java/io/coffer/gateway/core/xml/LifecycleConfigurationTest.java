@@ -304,7 +304,10 @@ final class LifecycleConfigurationTest {
     void rulesHaveBounds() throws RequestException {
         String unnamed = "<Rule><Filter/><Status>Enabled</Status>" + DAY + "</Rule>";
         assertThat(parse(unnamed.repeat(1000))).hasSize(1000);
-        assertRefused("MalformedXML", null, unnamed.repeat(1001));
+        assertRefused(
+                "MalformedXML",
+                "A lifecycle configuration has at most 1000 rules, but this one has 1001.",
+                unnamed.repeat(1001));
         assertRefused("MalformedXML", null, "");
         String named = "<Rule><ID>%s</ID><Filter/><Status>Enabled</Status>" + DAY + "</Rule>";
         assertThat(parse(named.formatted("x".repeat(255)))).hasSize(1);

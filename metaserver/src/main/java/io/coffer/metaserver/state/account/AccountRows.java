@@ -11,6 +11,7 @@ import io.coffer.metaserver.store.Table;
 import io.coffer.proto.metadata.IdentityMessages;
 import io.coffer.proto.metadata.RowMessages;
 import io.coffer.proto.metadata.ValueMessages;
+import java.util.Locale;
 
 /** The tables and row keys of accounts and access keys. Tables that share a column family begin with different letters. See {@code docs/internals/formats/metadata-rows.md}. */
 public final class AccountRows {
@@ -29,7 +30,7 @@ public final class AccountRows {
     public static final Table<StoredAccount> ACCOUNTS = Table.ofMessages(
             Family.ACCOUNTS, RowMessages.AccountRow.parser(), StoredAccount::toRow, StoredAccount::fromRow);
 
-    /** By name, by canonical id, and by tenant. */
+    /** By name, by canonical id, by tenant, and by e-mail address. */
     public static final Table<AccountId> ACCOUNT_INDEX = new Table<>(Family.ACCOUNTS, ACCOUNT_ID);
 
     public static final Table<AccessKey> ACCESS_KEYS = Table.ofMessages(
@@ -56,6 +57,18 @@ public final class AccountRows {
 
     public static byte[] accountByCanonicalId(String canonicalId) {
         return Keys.utf8("c" + canonicalId);
+    }
+
+    /**
+     * An index row; with an empty name, before all those of the address. Characters outside printable ASCII all become one, because their letter case
+     * depends on the JDK. The reader therefore compares the addresses again.
+     */
+    public static byte[] accountByEmail(String tenant, String email, String name) {
+        return Keys.utf8("E" + tenant + "/" + email.replaceAll("[^!-~]", "?").toLowerCase(Locale.ROOT) + " " + name);
+    }
+
+    static byte[] bucketsOfTenant(String tenant) {
+        return Keys.utf8("B" + tenant);
     }
 
     public static byte[] accessKey(String accessKey) {

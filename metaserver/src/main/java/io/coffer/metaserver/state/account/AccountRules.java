@@ -52,7 +52,9 @@ public final class AccountRules {
         Account account = new Account(
                 c.id(), c.canonicalId(), c.name(), c.email(), c.root(), true, stamp.nowMillis(), c.tenant());
         TenantRules.join(tx, account);
-        tx.put(AccountRows.ACCOUNTS, AccountRows.account(c.id()), new StoredAccount(account, 0));
+        StoredAccount stored = new StoredAccount(account, 0);
+        tx.put(AccountRows.ACCOUNTS, AccountRows.account(c.id()), stored);
+        AccountIndexes.add(tx, stored);
         tx.put(AccountRows.ACCOUNT_INDEX, AccountRows.accountByName(c.name()), c.id());
         tx.put(AccountRows.ACCOUNT_INDEX, AccountRows.accountByCanonicalId(c.canonicalId()), c.id());
         return new AccountReply(account);
@@ -81,6 +83,7 @@ public final class AccountRules {
         }
         AccessKeyRules.of(tx, c.id(), "").forEach(key -> AccessKeyRules.delete(tx, key));
         TenantRules.leave(tx, stored.account());
+        AccountIndexes.remove(tx, stored);
         RateRows.delete(tx, Subjects.ofAccount(c.id()));
         Ledgers.delete(tx, new QuotaHolder.OfAccount(c.id()));
         ChangeLog.note(tx, Subjects.ofAccount(c.id()));
@@ -104,6 +107,8 @@ public final class AccountRules {
 
     /** Moves the number of buckets an account owns. */
     public static void countBuckets(Transaction tx, AccountId id, int change) throws RefusedException {
-        tx.put(AccountRows.ACCOUNTS, AccountRows.account(id), require(tx, id).plusBuckets(change));
+        StoredAccount stored = require(tx, id);
+        tx.put(AccountRows.ACCOUNTS, AccountRows.account(id), stored.plusBuckets(change));
+        AccountIndexes.countBuckets(tx, stored.account().tenant(), change);
     }
 }

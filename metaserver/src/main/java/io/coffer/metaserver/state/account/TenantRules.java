@@ -46,6 +46,8 @@ public final class TenantRules {
         Account moved = stored.account().withTenant(tenant);
         leave(tx, stored.account());
         join(tx, moved);
+        AccountIndexes.remove(tx, stored);
+        AccountIndexes.add(tx, stored.withAccount(moved));
         tx.put(AccountRows.ACCOUNTS, AccountRows.account(id), stored.withAccount(moved));
         ChangeLog.note(tx, Subjects.ofAccount(id));
     }

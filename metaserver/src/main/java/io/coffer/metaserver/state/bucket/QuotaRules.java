@@ -17,6 +17,7 @@ import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.common.metadata.quota.QuotaQuery;
 import io.coffer.common.metadata.quota.QuotasReply;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.account.AccountIndexes;
 import io.coffer.metaserver.state.account.AccountRows;
 import io.coffer.metaserver.state.account.AccountRules;
 import io.coffer.metaserver.state.account.StoredAccount;
@@ -30,7 +31,6 @@ import io.coffer.metaserver.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sets quotas, and decides which of them a bucket counts towards. {@link Ledgers} has the rules of grants. */
@@ -172,21 +172,19 @@ public final class QuotaRules {
         }
     }
 
-    /** A tenant's buckets are counted account by account, so this is done only for a quota that limits them. */
+    /** The number of the holder's buckets, or 0 if the quota does not limit them. */
     private static long limitedBuckets(Reader reader, Quota quota) {
         if (quota.limits().buckets() == QuotaLimits.UNLIMITED) {
             return 0;
         }
-        List<AccountId> accounts = switch (quota.holder()) {
-            case QuotaHolder.OfTenant(String tenant) ->
-                reader.all(AccountRows.ACCOUNT_INDEX, AccountRows.accountOfTenant(tenant, ""));
-            case QuotaHolder.OfAccount(AccountId account) -> List.of(account);
-            case QuotaHolder.OfBucket _ -> List.of();
+        return switch (quota.holder()) {
+            case QuotaHolder.OfTenant(String tenant) -> AccountIndexes.bucketsOf(reader, tenant);
+            case QuotaHolder.OfAccount(AccountId account) -> {
+                StoredAccount stored = reader.get(AccountRows.ACCOUNTS, AccountRows.account(account));
+                yield stored == null ? 0 : stored.buckets();
+            }
+            case QuotaHolder.OfBucket _ -> 0;
         };
-        return accounts.stream()
-                .flatMap(account -> Stream.ofNullable(reader.get(AccountRows.ACCOUNTS, AccountRows.account(account))))
-                .mapToLong(StoredAccount::buckets)
-                .sum();
     }
 
     public static Reply answer(Reader reader, QuotaQuery query) {

@@ -218,6 +218,9 @@ public final class IdentityQueries {
     private static AccountsReply accounts(Reader reader, IdentityQuery.PageAccounts q) throws RefusedException {
         byte[] prefix =
                 q.tenant().isEmpty() ? AccountRows.accountByName("") : AccountRows.accountOfTenant(q.tenant(), "");
+        if (!q.email().isEmpty()) {
+            prefix = AccountRows.accountByEmail(q.tenant(), q.email(), "");
+        }
         List<Account> accounts = new ArrayList<>();
         for (AccountId id : page(reader, AccountRows.ACCOUNT_INDEX, prefix, q.after(), q.limit())) {
             accounts.add(AccountQueries.account(reader, id));

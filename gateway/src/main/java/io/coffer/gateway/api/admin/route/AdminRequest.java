@@ -64,6 +64,9 @@ public final class AdminRequest {
         try {
             object = JsonReader.tree(given);
         } catch (JsonException e) {
+            if (e.isOverLimit()) {
+                throw AdminException.invalid("the body cannot be read: " + e.getMessage());
+            }
             throw AdminException.invalid(
                     e.duplicate() == null ? "the body is not JSON" : "the field '" + e.duplicate() + "' comes twice");
         }
