@@ -1,5 +1,6 @@
 package io.coffer.common.backup;
 
+import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.time.WallClock;
 import java.io.IOException;
 import java.time.Instant;
@@ -220,6 +221,11 @@ public final class BackupRepository {
      * @throws BackupException if there is one that can't be read; it has to be deleted by its id first
      */
     public List<String> expire(ExpiryRule rule) throws IOException {
+        return expire(rule, 1);
+    }
+
+    /** The same with several threads that read back. */
+    public List<String> expire(ExpiryRule rule, int threads) throws IOException {
         try (Lease lease = leaseOfOwner()) {
             BackupListing listing = list();
             if (!listing.unreadable().isEmpty()) {
@@ -231,7 +237,7 @@ public final class BackupRepository {
                 Set<String> good = good(listing);
                 List<String> expired = rule.expired(listing.backups(), good, now);
                 List<String> replaced = expired.stream().filter(good::contains).toList();
-                if (replaced.isEmpty() || canReplace(newest(listing, good, now), replaced)) {
+                if (replaced.isEmpty() || canReplace(newest(listing, good, now), replaced, threads)) {
                     delete(expired, lease);
                     return expired;
                 }
@@ -252,21 +258,21 @@ public final class BackupRepository {
      * Reads a backup back before older ones are deleted in its favour, and withdraws its damaged pieces. Pieces that all older ones have too are
      * left out: if one of those is damaged, none of the older backups is any better.
      */
-    private boolean canReplace(String id, List<String> older) throws IOException {
+    private boolean canReplace(String id, List<String> older, int threads) throws IOException {
         Set<String> pieces = Sweep.uses(target, id);
         Set<String> shared = new HashSet<>(pieces);
         for (String other : older) {
             shared.retainAll(Sweep.uses(target, other));
         }
         pieces.removeAll(shared);
-        List<String> damaged = new ArrayList<>();
-        for (String piece : pieces) {
+        List<String> damaged = Collections.synchronizedList(new ArrayList<>());
+        Parallel.forEach("backup", threads, pieces, piece -> {
             try {
                 target.get(SealedTarget.PIECES + '/' + piece);
             } catch (DamagedException e) {
                 damaged.add(piece);
             }
-        }
+        });
         if (!damaged.isEmpty()) {
             LOG.warn("the backup {} in {} is damaged, and takes the place of no other one", id, target);
             new Withdrawals(target, environment).add(damaged);

@@ -1,6 +1,5 @@
 package io.coffer.common.backup;
 
-import com.google.protobuf.ByteString;
 import io.coffer.common.io.NoSpaceException;
 import io.coffer.common.io.StorageFile;
 import io.coffer.proto.backup.BackupMessages;
@@ -11,20 +10,16 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Writes one backup, and keeps others from changing the repository until it is closed. Only {@link #finish} makes it count; what a backup without
- * it has stored is found again by the next one. Used by one thread, but for the counters.
+ * it has stored is found again by the next one. Several threads may add files at once.
  */
 public final class BackupWriter implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(BackupWriter.class);
@@ -41,8 +36,8 @@ public final class BackupWriter implements Closeable {
     private final List<BackupMessages.StoredFile> files = new ArrayList<>();
     private final Set<String> paths = new HashSet<>();
     private final AtomicLong bytes = new AtomicLong();
-    private @Nullable Map<ByteString, BackupMessages.StoredFile> earlier;
-    private boolean diskFull;
+    private final KnownFiles known;
+    private volatile boolean diskFull;
     private boolean finished;
 
     /** Owns the lease if it returns. */
@@ -53,6 +48,8 @@ public final class BackupWriter implements Closeable {
         this.lease = lease;
         this.sweep = new Sweep(target, environment, lease);
         this.pieces = new PieceStore(target, new Withdrawals(target, environment), environment);
+        this.known = new KnownFiles(target, environment);
+        known.load(pieces);
     }
 
     /**
@@ -62,11 +59,22 @@ public final class BackupWriter implements Closeable {
      * @param length of the bytes, which must end there
      */
     public void add(String path, long length, InputStream content) throws IOException {
+        add(path, "", length, content);
+    }
+
+    /** The same with a mark for {@link #addKnown}, which no file with other bytes has. An empty mark is not remembered. */
+    public void add(String path, String mark, long length, InputStream content) throws IOException {
         requireNew(path);
         try {
-            added(pieces.store(path, length, content));
+            BackupMessages.StoredFile file = pieces.store(path, length, content);
+            added(file);
+            if (!mark.isEmpty()) {
+                known.add(owner.history() + mark, file);
+            }
         } catch (IOException e) {
-            diskFull |= NoSpaceException.isBehind(e);
+            if (NoSpaceException.isBehind(e)) {
+                diskFull = true;
+            }
             throw e;
         }
     }
@@ -77,23 +85,22 @@ public final class BackupWriter implements Closeable {
     }
 
     /**
-     * Adds a file that the last backup has under any name, without reading it again.
+     * Adds a file that an earlier backup has stored with this mark, without reading it again.
      *
-     * @param sha256 of its bytes, in hexadecimal, as {@link BackupEntry} tells it
      * @return false if it has to be added with its bytes
      */
-    public boolean addKnown(String path, long length, String sha256) throws IOException {
+    public boolean addKnown(String path, String mark, long length) throws IOException {
         requireNew(path);
-        BackupMessages.StoredFile same =
-                earlier().get(ByteString.copyFrom(HexFormat.of().parseHex(sha256)));
-        if (same == null || same.getLength() != length || !pieces.reuse(same)) {
+        BackupMessages.StoredFile same = known.reuse(owner.history() + mark, length);
+        if (same == null) {
             return false;
         }
+        pieces.reuse(same);
         added(same.toBuilder().setPath(path).build());
         return true;
     }
 
-    private void requireNew(String path) {
+    private synchronized void requireNew(String path) {
         if (finished) {
             throw new IllegalStateException("the backup is finished");
         }
@@ -102,30 +109,10 @@ public final class BackupWriter implements Closeable {
         }
     }
 
-    private void added(BackupMessages.StoredFile file) {
+    private synchronized void added(BackupMessages.StoredFile file) {
         paths.add(file.getPath());
         files.add(file);
         bytes.addAndGet(file.getLength());
-    }
-
-    /** The files of the newest backup that can be read, by their digests. */
-    private Map<ByteString, BackupMessages.StoredFile> earlier() throws IOException {
-        Map<ByteString, BackupMessages.StoredFile> known = earlier;
-        if (known == null) {
-            known = new HashMap<>();
-            for (BackupSummary backup : ClosingRecords.list(target).backups()) {
-                try {
-                    for (var file : ClosingRecords.files(target, ClosingRecords.read(target, backup.id()))) {
-                        known.put(file.getSha256(), file);
-                    }
-                    break;
-                } catch (BackupException e) {
-                    LOG.warn("a backup in {} is of no use to the next one: {}", target, e.getMessage());
-                }
-            }
-            earlier = known;
-        }
-        return known;
     }
 
     /**
@@ -145,6 +132,8 @@ public final class BackupWriter implements Closeable {
             BackupSummary summary =
                     new BackupSummary(id, now, owner.cluster(), point, files.size(), bytes.get(), stored);
             lease.require();
+            known.compact();
+            lease.require();
             pieces.requireUsable();
             target.put(
                     ClosingRecords.name(id),
@@ -153,7 +142,9 @@ public final class BackupWriter implements Closeable {
             finished = true;
             return summary;
         } catch (IOException e) {
-            diskFull |= NoSpaceException.isBehind(e);
+            if (NoSpaceException.isBehind(e)) {
+                diskFull = true;
+            }
             throw e;
         }
     }

@@ -10,14 +10,15 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
-/** Cuts files into pieces and stores those that the repository doesn't have. Used by one thread. */
+/** Cuts files into pieces and stores those that the repository doesn't have. Thread-safe. */
 final class PieceStore {
     private final SealedTarget target;
     private final Withdrawals withdrawals;
@@ -25,10 +26,13 @@ final class PieceStore {
     private final int pieceBytes;
 
     /** Names by what they say of the content. */
-    private final Map<String, String> known = new HashMap<>();
+    private final Map<String, String> known = new ConcurrentHashMap<>();
 
-    private final Set<String> used = new HashSet<>();
-    private byte[] buffer = new byte[0];
+    private final Set<String> used = ConcurrentHashMap.newKeySet();
+
+    /** Equal pieces have one name, which only one thread may write. */
+    private final Object[] locks = Stream.generate(Object::new).limit(256).toArray();
+
     private final AtomicLong newBytes = new AtomicLong();
 
     PieceStore(SealedTarget target, Withdrawals withdrawals, Environment environment) throws IOException {
@@ -49,14 +53,13 @@ final class PieceStore {
         MessageDigest digest = newSha256();
         List<String> pieces = new ArrayList<>();
         long left = length;
+        byte[] buffer = new byte[(int) Math.min(length, pieceBytes)];
         while (left > 0) {
             if (Thread.currentThread().isInterrupted()) {
                 throw new InterruptedIOException("the backup was given up");
             }
             int size = (int) Math.min(left, pieceBytes);
-            if (buffer.length < size) {
-                buffer = new byte[size];
-            }
+
             if (bytes.readNBytes(buffer, 0, size) < size) {
                 throw new IOException("'" + path + "' became shorter while it was backed up");
             }
@@ -85,27 +88,28 @@ final class PieceStore {
     }
 
     private String store(String content, byte[] piece) throws IOException {
-        String name = known.get(content);
-        if (name == null) {
-            name = content + random;
-            target.put(SealedTarget.PIECES + '/' + name, piece);
-            known.put(content, name);
-            newBytes.addAndGet(piece.length);
+        synchronized (locks[Math.floorMod(content.hashCode(), locks.length)]) {
+            String name = known.get(content);
+            if (name == null) {
+                name = content + random;
+                target.put(SealedTarget.PIECES + '/' + name, piece);
+                known.put(content, name);
+                newBytes.addAndGet(piece.length);
+            }
+            used.add(name);
+            return name;
         }
-        used.add(name);
-        return name;
     }
 
-    /** Uses all pieces of a file once more; false if one of them may not be used. */
-    boolean reuse(BackupMessages.StoredFile file) throws IOException {
-        List<String> pieces = PieceNames.unpack(file.getPieces());
-        for (String name : pieces) {
-            if (!name.equals(known.get(PieceNames.content(name)))) {
-                return false;
-            }
-        }
-        used.addAll(pieces);
-        return true;
+    /** Whether all pieces of a file may be used. */
+    boolean has(BackupMessages.StoredFile file) throws IOException {
+        return PieceNames.unpack(file.getPieces()).stream()
+                .allMatch(name -> name.equals(known.get(PieceNames.content(name))));
+    }
+
+    /** Uses the pieces of such a file once more. */
+    void reuse(BackupMessages.StoredFile file) throws IOException {
+        used.addAll(PieceNames.unpack(file.getPieces()));
     }
 
     /**

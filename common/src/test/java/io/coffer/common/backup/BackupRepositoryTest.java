@@ -6,6 +6,7 @@ import static io.coffer.common.backup.TestEnvironment.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.StorageFile;
@@ -121,14 +122,26 @@ final class BackupRepositoryTest {
     @Test
     void aFileThatTheLastBackupHasNeedntBeReadAgain() throws Exception {
         BackupRepository repository = open();
-        BackupSummary first = backUp(repository, content);
+        BackupSummary first;
+        try (BackupWriter writer = open().write()) {
+            Parallel.forEach(
+                    "test",
+                    4,
+                    content.entrySet(),
+                    file -> writer.add(
+                            file.getKey(),
+                            "mark " + file.getKey(),
+                            file.getValue().length,
+                            new ByteArrayInputStream(file.getValue())));
+            first = writer.finish(TestEnvironment.point(1));
+        }
         String id;
         try (BackupWriter writer = repository.write()) {
             for (BackupEntry entry : repository.read(first.id()).entries()) {
-                assertThat(writer.addKnown(entry.path(), entry.length(), entry.sha256()))
+                assertThat(writer.addKnown(entry.path(), "mark " + entry.path(), entry.length()))
                         .isTrue();
             }
-            assertThat(writer.addKnown("other", 5, "00".repeat(32))).isFalse();
+            assertThat(writer.addKnown("other", "mark other", 5)).isFalse();
             writer.add("other", 5, new ByteArrayInputStream(new byte[5]));
             id = writer.finish(TestEnvironment.point(1)).id();
         }
@@ -456,5 +469,32 @@ final class BackupRepositoryTest {
         repository.delete(first.id());
         assertThat(small.list("pieces")).isEmpty();
         assertThat(small.exists("reserve")).isTrue();
+    }
+
+    @Test
+    void anInterruptedBackupIsContinuedUnlessItsPiecesOrListsAreGone() throws Exception {
+        try (BackupWriter writer = open().write()) {
+            for (int i = 0; i <= KnownFiles.FILES_PER_LIST; i++) {
+                writer.add("f" + i, "m" + i, 10, new ByteArrayInputStream(random(10, i)));
+            }
+        }
+        assertThat(knownFiles()).isEqualTo(KnownFiles.FILES_PER_LIST);
+        for (String piece : files.list("pieces")) {
+            files.delete("pieces/" + piece);
+        }
+        assertThat(knownFiles()).isZero();
+        files.replace("known/" + files.list("known").getFirst(), new byte[3]);
+        backUp(open(), content);
+        assertThat(files.list("known")).isEmpty();
+    }
+
+    private int knownFiles() throws IOException {
+        int known = 0;
+        try (BackupWriter writer = open().write()) {
+            for (int i = 0; i <= KnownFiles.FILES_PER_LIST; i++) {
+                known += writer.addKnown("f" + i, "m" + i, 10) ? 1 : 0;
+            }
+        }
+        return known;
     }
 }

@@ -1,30 +1,33 @@
 package io.coffer.deploy.backup;
 
-import io.coffer.common.backup.BackupEntry;
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.BackupOwner;
-import io.coffer.common.backup.BackupReader;
 import io.coffer.common.backup.BackupRepository;
 import io.coffer.common.backup.BackupSummary;
 import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.BackupWriter;
 import io.coffer.common.backup.ClusterPoint;
 import io.coffer.common.backup.ExpiryRule;
+import io.coffer.common.backup.WatchedTarget;
 import io.coffer.common.backup.job.BackupJob;
 import io.coffer.common.backup.job.BackupJobs;
+import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.image.MetadataImages;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +45,7 @@ final class BackupRun {
     private final BackupJob job;
     private final BackupPlace place;
     private final Optional<ExpiryRule> keep;
-    private final Map<String, String> digests;
+
     private final Thread thread = Thread.ofPlatform().daemon().name("backup").unstarted(this::run);
 
     /** Once it has ended, it stays as it is. */
@@ -52,24 +55,14 @@ final class BackupRun {
     private volatile @Nullable MetadataImages images;
     private volatile long movedNanos = System.nanoTime();
 
-    /**
-     * @param keep the rule by which old backups are deleted afterwards
-     * @param digests of the last backup's files by their marks; this backup's take their place
-     */
-    BackupRun(
-            BackupSource source,
-            BackupJobs jobs,
-            WallClock clock,
-            BackupJob job,
-            Optional<ExpiryRule> keep,
-            Map<String, String> digests) {
+    /** @param keep the rule by which old backups are deleted afterwards */
+    BackupRun(BackupSource source, BackupJobs jobs, WallClock clock, BackupJob job, Optional<ExpiryRule> keep) {
         this.source = source;
         this.jobs = jobs;
         this.clock = clock;
         this.job = job;
         this.place = BackupPlace.of(job.order());
         this.keep = keep;
-        this.digests = digests;
     }
 
     void start() {
@@ -129,7 +122,7 @@ final class BackupRun {
     private void run() {
         try {
             place.requireOutside(source.directories());
-            try (BackupTarget target = place.open()) {
+            try (BackupTarget target = new WatchedTarget(place.open(), () -> moved(0))) {
                 BackupOwner owner = new BackupOwner(source.identity().cluster(), jobs.history());
                 BackupRepository repository = job.order().takeOver()
                         ? BackupRepository.takeOver(target, place.backupKey(), owner, clock)
@@ -151,6 +144,8 @@ final class BackupRun {
             fail(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             fail("the backup to " + place + " failed: " + e.getMessage());
+        } catch (CancellationException e) {
+            fail("the backup was given up");
         } catch (RuntimeException e) {
             LOG.error("the backup to {} failed", place, e);
             fail("the backup to " + place + " failed: " + e);
@@ -169,9 +164,7 @@ final class BackupRun {
             for (Map.Entry<String, byte[]> file : source.belongings().read().entrySet()) {
                 writer.add(file.getKey(), file.getValue().length, new ByteArrayInputStream(file.getValue()));
             }
-            BackupSummary made = writer.finish(new ClusterPoint(source.release(), taken.version(), taken.applied()));
-            remember(taken, repository.read(made.id()));
-            return made;
+            return writer.finish(new ClusterPoint(source.release(), taken.version(), taken.applied()));
         }
     }
 
@@ -180,42 +173,48 @@ final class BackupRun {
         List<MetadataImages.Entry> entries = taken.entries();
         long total = entries.stream().mapToLong(entry -> entry.file().length()).sum();
         advance(before -> BackupJob.Progress.running(0, total));
-        BackupPace pace = new BackupPace();
+        List<MetadataImages.Entry> unknown = new ArrayList<>();
         for (MetadataImages.Entry entry : entries) {
-            String path = BackupSource.GROUPS + entry.path();
-            long length = entry.file().length();
-            String digest = digests.get(markOf(entry));
-            if (digest != null && writer.addKnown(path, length, digest)) {
-                moved(length);
+            if (writer.addKnown(
+                    BackupSource.GROUPS + entry.path(),
+                    markOf(entry),
+                    entry.file().length())) {
+                moved(entry.file().length());
             } else {
-                writer.add(path, length, new ImageInput(taken, entry, pace, this::moved));
+                unknown.add(entry);
             }
         }
+        // This mixes the groups, so that all their metaservers are read side by side.
+        Collections.shuffle(unknown, new Random(0));
+        BackupPace pace = new BackupPace(
+                unknown.stream().mapToLong(entry -> entry.file().length()).sum());
+        Parallel.forEach(
+                "backup",
+                BackupPace.threads(),
+                unknown,
+                entry -> writer.add(
+                        BackupSource.GROUPS + entry.path(),
+                        markOf(entry),
+                        entry.file().length(),
+                        new ImageInput(taken, entry, pace, this::moved)));
     }
 
     private void moved(long bytes) {
         advance(before -> BackupJob.Progress.running(before.bytes() + bytes, before.totalBytes()));
     }
 
-    private void remember(MetadataImages taken, BackupReader made) {
-        Map<String, String> byPath =
-                made.entries().stream().collect(Collectors.toMap(BackupEntry::path, BackupEntry::sha256));
-        digests.clear();
-        for (MetadataImages.Entry entry : taken.entries()) {
-            if (!entry.file().mark().isEmpty()) {
-                digests.put(markOf(entry), Objects.requireNonNull(byPath.get(BackupSource.GROUPS + entry.path())));
-            }
-        }
-    }
-
     private static String markOf(MetadataImages.Entry entry) {
-        return entry.group().value() + " " + entry.file().mark();
+        return entry.file().mark().isEmpty()
+                ? ""
+                : " " + entry.group().value() + " " + entry.file().mark();
     }
 
     /** Returns what went wrong, or an empty text. The new backup is whole in any case. */
     private String expire(BackupRepository repository, ExpiryRule rule) {
         try {
-            repository.expire(rule).forEach(id -> LOG.info("backup {} in {} has expired", id, place));
+            repository
+                    .expire(rule, BackupPace.threads())
+                    .forEach(id -> LOG.info("backup {} in {} has expired", id, place));
             return "";
         } catch (IOException e) {
             LOG.warn("old backups in {} were not deleted: {}", place, e.getMessage());

@@ -18,9 +18,7 @@ import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.WallClock;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +36,6 @@ public final class BackupWorker implements AutoCloseable, Measured {
     private final Supplier<ClusterMap> map;
     private final WallClock clock;
     private final Scheduler.Running looks;
-
-    /** What each backup hands on to the next one; see {@link BackupRun}. */
-    private final Map<String, String> digests = new ConcurrentHashMap<>();
 
     /** The backup that runs, or whose end the system group hasn't been told yet. */
     private volatile @Nullable BackupRun current;
@@ -66,12 +61,22 @@ public final class BackupWorker implements AutoCloseable, Measured {
                 () -> health.overdue() ? 1 : 0);
         this.looks = scheduler.start(Job.of(JobKind.BACKUP, this::step, Duration.ZERO, LOOKS)
                 .reporting(() -> written)
+                .late(this::lateness)
                 .abandonedAfter(CLOSE_PATIENCE));
     }
 
     public static BackupWorker start(
             Scheduler scheduler, BackupSource source, BackupJobs jobs, Supplier<ClusterMap> map, WallClock clock) {
         return new BackupWorker(scheduler, source, jobs, map, clock);
+    }
+
+    /** Only the writer of the schedule reports it, so that there is one alarm. */
+    private Duration lateness() throws BackupException {
+        BackupAgenda agenda = jobs.agenda();
+        Optional<NodeId> writer = agenda.schedule().flatMap(schedule -> agenda.writerOf(schedule.order(), map.get()));
+        return writer.equals(Optional.of(source.identity().node()))
+                ? jobs.health().lateness(agenda, clock.millis())
+                : Duration.ZERO;
     }
 
     /** The age of the newest whole backup, whoever made it; NaN if there is none. */
@@ -125,7 +130,7 @@ public final class BackupWorker implements AutoCloseable, Measured {
             Optional<ExpiryRule> keep = agenda.schedule()
                     .filter(schedule -> job.scheduled() && schedule.order().equals(job.order()))
                     .map(BackupSchedule::keep);
-            BackupRun run = new BackupRun(source, jobs, clock, job, keep, digests);
+            BackupRun run = new BackupRun(source, jobs, clock, job, keep);
             run.start();
             current = run;
         }

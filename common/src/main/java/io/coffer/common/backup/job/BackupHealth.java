@@ -18,10 +18,21 @@ public record BackupHealth(long lastMillis, boolean overdue, String problem) {
     /** How old a backup may be without a schedule: a daily one, with time to make it. */
     private static final Duration UNSCHEDULED_AGE = Duration.ofHours(26);
 
-    static BackupHealth of(long lastMillis, BackupAgenda agenda, long nowMillis) {
-        Duration allowed = agenda.schedule()
+    /** The time since the newest backup became overdue. It is not positive while the backup is recent, or if there is none. */
+    public Duration lateness(BackupAgenda agenda, long nowMillis) {
+        return lastMillis == 0
+                ? Duration.ZERO
+                : Duration.ofMillis(nowMillis - lastMillis).minus(allowedAge(agenda));
+    }
+
+    private static Duration allowedAge(BackupAgenda agenda) {
+        return agenda.schedule()
                 .map(schedule -> schedule.every().multipliedBy(2))
                 .orElse(UNSCHEDULED_AGE);
+    }
+
+    static BackupHealth of(long lastMillis, BackupAgenda agenda, long nowMillis) {
+        Duration allowed = allowedAge(agenda);
         boolean overdue = lastMillis == 0 ? agenda.schedule().isPresent() : nowMillis - lastMillis > allowed.toMillis();
         List<String> problems = new ArrayList<>();
         if (overdue) {
