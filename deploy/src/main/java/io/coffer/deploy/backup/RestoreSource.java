@@ -15,8 +15,7 @@ import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.FileSystem;
-import io.coffer.common.io.OpenMode;
-import io.coffer.common.io.StorageFile;
+import io.coffer.common.io.NoSpaceException;
 import io.coffer.common.metadata.cluster.BackupNotes;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.WallClock;
@@ -25,6 +24,7 @@ import io.coffer.metaserver.MetadataRestore;
 import io.coffer.metaserver.consensus.LogPosition;
 import io.coffer.metaserver.restore.DiskSurvey;
 import io.coffer.metaserver.restore.LostVersions;
+import io.coffer.metaserver.restore.RestoreProgress;
 import io.coffer.metaserver.restore.RestoredMetadata;
 import java.io.Closeable;
 import java.io.IOException;
@@ -36,7 +36,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -136,8 +135,8 @@ public final class RestoreSource implements Closeable {
         }
     }
 
-    /** Says a line to the operator. */
-    public void tell(String line) {
+    /** Says a line to the operator, from any thread. */
+    public synchronized void tell(String line) {
         out.accept(line);
     }
 
@@ -159,27 +158,25 @@ public final class RestoreSource implements Closeable {
 
     private void copyGroups(MetadataRestore restore) throws IOException {
         FileSystem images = restore.files();
-        long usable = images.space().usableBytes();
+        RestoreProgress progress = new RestoreProgress(this::tell, WallClock.SYSTEM);
+        if (restore.resume(summary().id(), progress)) {
+            tell("Continuing an interrupted restore of this backup.");
+        }
+        ImageDownload download = new ImageDownload(backup, images, progress);
+        long usable = download.keepIntactFiles() + images.space().usableBytes();
         if (usable < summary().bytes()) {
             throw new BackupException(
                     "the backup has " + rounded(summary().bytes()) + ", and the disk has room for " + rounded(usable));
         }
         tell("Reading backup " + summary().id() + " (" + rounded(summary().bytes()) + ").");
-        Set<String> made = new TreeSet<>();
-        for (BackupEntry file : backup.entries()) {
-            if (file.path().startsWith(BackupSource.GROUPS)) {
-                String path = file.path().substring(BackupSource.GROUPS.length());
-                String directory = path.substring(0, path.lastIndexOf('/'));
-                if (made.add(directory)) {
-                    images.createDirectories(directory);
-                }
-                try (StorageFile copy = images.open(path, OpenMode.CREATE_NEW)) {
-                    backup.copy(file.path(), copy);
-                }
+        try {
+            download.copyMissingFiles();
+        } catch (IOException e) {
+            if (!(e instanceof DamagedException) && !NoSpaceException.isBehind(e)) {
+                restore.keep();
+                tell("Run the restore again to continue. Its files stay in " + images + ".");
             }
-        }
-        for (String directory : made) {
-            images.syncDirectory(directory);
+            throw e;
         }
     }
 

@@ -6,6 +6,7 @@ import io.coffer.common.chunk.remote.ChunkClientOptions;
 import io.coffer.common.chunk.remote.RemoteChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
@@ -26,11 +27,11 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -43,6 +44,7 @@ final class SurvivingDataservers implements AutoCloseable {
     private static final Duration LISTENING = Duration.ofSeconds(5);
 
     private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final int NODES_AT_ONCE = 64;
 
     private final DiskSurvey survey;
     private final ClusterMap backedUp;
@@ -50,7 +52,7 @@ final class SurvivingDataservers implements AutoCloseable {
     private final RollCall rollCall;
     private final MetadataEndpoint endpoint;
     private final RemoteChunkStores stores;
-    private final Set<NodeId> surveyed = new HashSet<>();
+    private final Set<NodeId> surveyed = ConcurrentHashMap.newKeySet();
 
     SurvivingDataservers(
             RestoredMetadata states, NodeIdentity self, ClusterTls tls, HostPort address, Consumer<String> out)
@@ -79,10 +81,10 @@ final class SurvivingDataservers implements AutoCloseable {
         List<Node> announced = List.of();
         while (true) {
             Thread.sleep(PAUSE);
-            for (Node node : missing()) {
-                if (survey(node)) {
-                    lastNews = System.nanoTime();
-                }
+            int before = surveyed.size();
+            Parallel.forEach("survey", NODES_AT_ONCE, missing(), this::survey);
+            if (surveyed.size() > before) {
+                lastNews = System.nanoTime();
             }
             Duration quiet = Duration.ofNanos(System.nanoTime() - lastNews);
             List<Node> missing = missing();
@@ -104,20 +106,19 @@ final class SurvivingDataservers implements AutoCloseable {
         }
     }
 
-    private boolean survey(Node node) {
+    private void survey(Node node) {
         Optional<ChunkStore> store = stores.of(node.id());
         if (store.isEmpty()) {
-            return false;
+            return;
         }
         try {
             survey.add(
                     node.withState(Node.State.UP), store.get(), trouble -> out.accept(node.label() + ": " + trouble));
         } catch (ChunkException e) {
-            return false;
+            return;
         }
         surveyed.add(node.id());
         out.accept("Compared " + node.label() + " with the backup.");
-        return true;
     }
 
     private List<Node> known() {

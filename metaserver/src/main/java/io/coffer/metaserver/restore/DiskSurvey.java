@@ -1,6 +1,5 @@
 package io.coffer.metaserver.restore;
 
-import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
@@ -10,6 +9,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
@@ -20,15 +20,19 @@ import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What is on the disks that survived, compared with restored metadata. Disks are only listed and learn nothing, so a restore that breaks off leaves them fit
- * for the former metadata. The findings grow with the chunks and are kept in a scratch store. Used by one thread.
+ * for the former metadata. The findings grow with the chunks and are kept in scratch stores. Several threads may add nodes, and afterwards several may ask.
  */
 public final class DiskSurvey {
     /** The scratch store follows no log, so every commit names this entry. */
@@ -36,12 +40,14 @@ public final class DiskSurvey {
 
     private static final int PAGE = 5000;
 
-    /** Begins the scratch rows of the chunks that the metadata need. */
-    private static final byte KNOWN = 'k';
+    /** Several times the memory of a page with its rows. */
+    private static final long HEAP_PER_PAGE = 16 << 20;
 
+    private final Semaphore pages =
+            new Semaphore(Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_PER_PAGE, 1, Integer.MAX_VALUE), true);
     private final RestoredMetadata metadata;
     private final GroupStore scratch;
-    private final FoundChunks known = new FoundChunks();
+    private final DiskListings known;
     private final Map<NodeId, Node> nodes = new LinkedHashMap<>();
     private final Map<Member.Location, DiskStatus> disks = new LinkedHashMap<>();
     private final LaterCopies laterCopies;
@@ -61,34 +67,42 @@ public final class DiskSurvey {
         }
     }
 
-    DiskSurvey(RestoredMetadata metadata, GroupStore scratch) {
+    DiskSurvey(RestoredMetadata metadata, GroupStore scratch, DiskListings known) {
+        this.known = known;
         this.metadata = metadata;
         this.scratch = scratch;
         this.laterCopies = new LaterCopies(scratch);
     }
 
     /**
-     * Lists the disks of a node.
+     * Lists the disks of a node side by side, each from the position that an earlier attempt has reached.
      *
      * @param trouble is told of each disk that can't be listed to its end, in a sentence
      * @throws ChunkException if the node doesn't answer
      */
     public void add(Node node, ChunkStore chunks, Consumer<String> trouble) throws ChunkException {
         List<DiskStatus> own = chunks.disks();
-        nodes.put(node.id(), node);
-        for (DiskStatus disk : own) {
+        synchronized (this) {
+            nodes.put(node.id(), node);
+        }
+        metadata.progress()
+                .expect(
+                        RestoreProgress.Stage.DISKS,
+                        own.stream().mapToLong(DiskStatus::liveBytes).sum());
+        Parallel.forEach("survey", own.size(), own, disk -> {
             Member.Location location = new Member.Location(node.id(), disk.disk());
             try {
-                list(node, location, chunks);
+                list(node, location, known.begin(location, disk), chunks);
                 keepLatest(location, disk);
             } catch (ChunkException e) {
                 trouble.accept("The disk at " + disk.path() + " can't be looked at: " + e.getMessage());
             }
-        }
+        });
+        known.flush();
     }
 
     /** An adoption can leave a copy of a disk at its former node. That copy has obeyed no later map. */
-    private void keepLatest(Member.Location location, DiskStatus disk) {
+    private synchronized void keepLatest(Member.Location location, DiskStatus disk) {
         disks.entrySet()
                 .removeIf(other -> other.getKey().disk().equals(location.disk())
                         && other.getValue().obeyedRevision() <= disk.obeyedRevision());
@@ -97,30 +111,50 @@ public final class DiskSurvey {
         }
     }
 
-    private void list(Node node, Member.Location location, ChunkStore chunks) throws ChunkException {
-        Successors later = successors();
-        List<ChunkDescriptor> page = chunks.list(location.disk(), null, Long.MAX_VALUE, PAGE);
-        while (!page.isEmpty()) {
+    private void list(Node node, Member.Location location, long listing, ChunkStore chunks) throws ChunkException {
+        DiskListings.Position at = known.position(listing);
+        metadata.progress().skip(at.bytes());
+        known.eachUnknown(listing, location.disk(), at, chunk -> offer(node, location, chunk, chunks));
+        while (true) {
+            pages.acquireUninterruptibly();
+            try {
+                List<ChunkDescriptor> page = chunks.list(location.disk(), at.after(), Long.MAX_VALUE, PAGE);
+                if (page.isEmpty()) {
+                    return;
+                }
+                List<ChunkDescriptor> named = new ArrayList<>();
+                List<ChunkDescriptor> others = new ArrayList<>();
+                metadata.divide(page, named, others);
+                for (ChunkDescriptor chunk : others) {
+                    offer(node, location, chunk, chunks);
+                }
+                long bytes = page.stream().mapToLong(ChunkDescriptor::length).sum();
+                at = new DiskListings.Position(page.getLast().address().extent(), at.bytes() + bytes);
+                known.record(listing, named, others, at);
+                metadata.progress().advance(bytes);
+            } finally {
+                pages.release();
+            }
+        }
+    }
+
+    /** Takes a chunk that the backup does not name. Its disk is read outside the lock. */
+    private void offer(Node node, Member.Location location, ChunkDescriptor chunk, ChunkStore chunks)
+            throws ChunkException {
+        ByteBuffer head = LaterCopies.readHead(chunk, chunks);
+        synchronized (this) {
             Transaction tx = scratch.begin();
-            for (ChunkDescriptor chunk : page) {
-                ChunkAddress address = chunk.address();
-                if (metadata.knows(address.extent())) {
-                    note(tx, Placed.of(address), new Holder(address.index(), location));
-                    continue;
-                }
-                laterVolumes().note(node, chunk);
-                if (!later.offer(tx, location, chunk)) {
-                    noteUnknown(address.extent(), chunk.length());
-                    laterCopies.offer(tx, location, chunk, chunks);
-                }
+            laterVolumes().note(node, chunk);
+            if (!successors().offer(tx, location, chunk)) {
+                noteUnknown(chunk.address().extent(), chunk.length());
+                laterCopies.offer(tx, location, chunk, head);
             }
             scratch.commit(tx, SCRATCH_INDEX);
-            page = chunks.list(location.disk(), page.getLast().address().extent(), Long.MAX_VALUE, PAGE);
         }
     }
 
     /** Made at its first use, when the groups are open. */
-    Successors successors() {
+    synchronized Successors successors() {
         if (successors == null) {
             successors = new Successors(metadata, this, scratch);
         }
@@ -128,7 +162,7 @@ public final class DiskSurvey {
     }
 
     /** Made at its first use, like {@link #successors}. */
-    LaterVolumes laterVolumes() {
+    synchronized LaterVolumes laterVolumes() {
         if (laterVolumes == null) {
             laterVolumes = new LaterVolumes(metadata.map());
         }
@@ -141,7 +175,7 @@ public final class DiskSurvey {
 
     /** The disks that have chunks of an extent that the restored metadata need. */
     List<Holder> holders(Placed placed) {
-        return known.of(scratch.begin(), listOf(placed.volume()), placed);
+        return known.holders(placed);
     }
 
     /** How many more chunks of an extent the listed disks have than it takes to read it. */
@@ -156,20 +190,13 @@ public final class DiskSurvey {
                 unknown.chunks() - 1, unknown.bytes() - chunkBytes, unknown.oldestMillis(), unknown.newestMillis());
     }
 
-    /** Notes a chunk that the restored metadata need, in a transaction of the scratch store. */
-    void note(Transaction tx, Placed placed, Holder holder) {
-        known.add(tx, listOf(placed.volume()), placed, holder);
+    /** Notes a chunk that the restored metadata need. */
+    void note(Placed placed, Holder holder) {
+        known.note(placed, holder);
     }
 
     void noteUnknown(ExtentId extent, long chunkBytes) {
         unknown = unknown.with(extent.birthMillis(), chunkBytes);
-    }
-
-    private static byte[] listOf(VolumeId volume) {
-        return ByteBuffer.allocate(1 + Long.BYTES)
-                .put(KNOWN)
-                .putLong(volume.value())
-                .array();
     }
 
     /** Complete once the metadata are renewed. */
@@ -187,8 +214,18 @@ public final class DiskSurvey {
         return disks;
     }
 
-    /** A volume of the backup, with the members that have its chunks now. */
-    Volume relocate(Volume backedUp) {
+    /** The volumes of the backup, with the members that have their chunks now. */
+    Map<VolumeId, Volume> relocate(Collection<Volume> backedUp) {
+        Map<VolumeId, Volume> volumes = new ConcurrentHashMap<>();
+        metadata.progress().expect(RestoreProgress.Stage.VOLUMES, backedUp.size());
+        Parallel.forEach("restore", RestoredMetadata.THREADS, backedUp, volume -> {
+            volumes.put(volume.id(), relocate(volume));
+            metadata.progress().advance(1);
+        });
+        return volumes;
+    }
+
+    private Volume relocate(Volume backedUp) {
         Volume volume = atPresentNodes(backedUp);
         long away = volume.members().stream()
                 .filter(member -> !disks.containsKey(member.location()))
@@ -212,7 +249,9 @@ public final class DiskSurvey {
 
     /** The extents of one volume that were found, and how many of their chunks each disk has. */
     private static final class Census {
-        final Map<Holder, Long> chunks = new LinkedHashMap<>();
+        final Map<Holder, Long> chunks = new TreeMap<>(Comparator.comparingInt(Holder::slot)
+                .thenComparing(holder -> holder.location().disk().value())
+                .thenComparing(holder -> holder.location().node().value()));
         long extents;
     }
 
@@ -222,7 +261,7 @@ public final class DiskSurvey {
      */
     private Census census(VolumeId volume, long fewestSlots) {
         Census census = new Census();
-        known.each(scratch.begin(), listOf(volume), (placed, holders) -> {
+        known.each(volume, (placed, holders) -> {
             if (FoundChunks.slots(holders) >= fewestSlots) {
                 census.extents++;
                 holders.forEach(holder -> census.chunks.merge(holder, 1L, Long::sum));
@@ -239,15 +278,13 @@ public final class DiskSurvey {
         if (volume == null) {
             return -1;
         }
-        Placed placed = new Placed(extent, volume.id());
+        List<Holder> holders = holders(new Placed(extent, volume.id()));
         return volume.scheme().spare(slot -> {
             Member member = volume.members().get(slot);
-            return has(placed, slot, member.location()) || has(placed, slot, member.previous());
+            return holders.stream()
+                    .anyMatch(holder -> holder.slot() == slot
+                            && (holder.location().equals(member.location())
+                                    || holder.location().equals(member.previous())));
         });
-    }
-
-    private boolean has(Placed placed, int slot, Member.@Nullable Location location) {
-        return location != null
-                && known.has(scratch.begin(), listOf(placed.volume()), placed, new Holder(slot, location));
     }
 }

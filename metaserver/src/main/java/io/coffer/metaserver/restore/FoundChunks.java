@@ -14,22 +14,23 @@ import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
 /**
- * Lists of chunks and the disks that have them, as rows of a scratch store. A list is named by the prefix of its keys. Used by one thread.
+ * Lists of chunks and the disks that have them, as rows of a scratch store. A list is named by the prefix of its keys. Thread-safe.
  *
- * <p>A key is the prefix, the extent, the volume, the slot, and a number that stands for the disk.
+ * <p>A key is the prefix, the extent, the volume, the slot, and a number that stands for the disk. Rows with an unknown number are ignored.
  */
 final class FoundChunks {
     private static final int EXTENT_BYTES = 2 * Long.BYTES;
     private static final int PLACED_BYTES = EXTENT_BYTES + Long.BYTES;
 
-    private final List<Member.Location> places = new ArrayList<>();
-    private final Map<Member.Location, Integer> numbers = new HashMap<>();
+    private final Map<Long, Member.Location> places = new ConcurrentHashMap<>();
+    private final Map<Member.Location, Long> numbers = new ConcurrentHashMap<>();
 
     /** An extent in a volume. A write that was tried again may have left chunks of one extent in two volumes. */
     record Placed(ExtentId extent, VolumeId volume) {
@@ -38,12 +39,24 @@ final class FoundChunks {
         }
     }
 
-    void add(Transaction tx, byte[] list, Placed placed, Holder holder) {
-        tx.put(Tables.NUMBERS, row(list, placed, holder), 1L);
+    /** Makes the rows with this number count for a disk. */
+    void admit(long number, Member.Location location) {
+        places.put(number, location);
     }
 
-    boolean has(Reader reader, byte[] list, Placed placed, Holder holder) {
-        return reader.get(Tables.NUMBERS, row(list, placed, holder)) != null;
+    static void add(Transaction tx, byte[] list, Placed placed, int slot, long number) {
+        tx.put(
+                Tables.NUMBERS,
+                prefix(list, placed, Integer.BYTES + Long.BYTES)
+                        .putInt(slot)
+                        .putLong(number)
+                        .array(),
+                1L);
+    }
+
+    /** Adds a row that only this instance sees. */
+    void add(Transaction tx, byte[] list, Placed placed, Holder holder) {
+        add(tx, list, placed, holder.slot(), numbers.computeIfAbsent(holder.location(), this::number));
     }
 
     /** Goes through the extents of a list in the order of their ids, each with all disks that have a chunk of it. */
@@ -53,11 +66,14 @@ final class FoundChunks {
                 byte[] group = Arrays.copyOf(rows.key(), list.length + PLACED_BYTES);
                 List<Holder> holders = new ArrayList<>();
                 for (; rows.valid() && Keys.startsWith(rows.key(), group); rows.next()) {
-                    holders.add(holder(rows.key(), group.length));
+                    collect(rows.key(), group.length, holders);
                 }
                 ByteBuffer ids = ByteBuffer.wrap(group).position(list.length);
-                action.accept(
-                        new Placed(new ExtentId(ids.getLong(), ids.getLong()), new VolumeId(ids.getLong())), holders);
+                if (!holders.isEmpty()) {
+                    action.accept(
+                            new Placed(new ExtentId(ids.getLong(), ids.getLong()), new VolumeId(ids.getLong())),
+                            holders);
+                }
             }
         }
     }
@@ -68,15 +84,19 @@ final class FoundChunks {
         List<Holder> holders = new ArrayList<>();
         try (Rows<Long> rows = reader.scanPrefix(Tables.NUMBERS, prefix)) {
             for (; rows.valid(); rows.next()) {
-                holders.add(holder(rows.key(), prefix.length));
+                collect(rows.key(), prefix.length, holders);
             }
         }
         return holders;
     }
 
-    private Holder holder(byte[] row, int at) {
+    private void collect(byte[] row, int at, List<Holder> holders) {
         ByteBuffer rest = ByteBuffer.wrap(row).position(at);
-        return new Holder(rest.getInt(), places.get(rest.getInt()));
+        int slot = rest.getInt();
+        Member.Location place = places.get(rest.getLong());
+        if (place != null) {
+            holders.add(new Holder(slot, place));
+        }
     }
 
     private static ByteBuffer prefix(byte[] list, Placed placed, int more) {
@@ -91,15 +111,9 @@ final class FoundChunks {
         return (int) holders.stream().mapToInt(Holder::slot).distinct().count();
     }
 
-    private byte[] row(byte[] list, Placed placed, Holder holder) {
-        return prefix(list, placed, 2 * Integer.BYTES)
-                .putInt(holder.slot())
-                .putInt(numbers.computeIfAbsent(holder.location(), this::number))
-                .array();
-    }
-
-    private int number(Member.Location location) {
-        places.add(location);
-        return places.size() - 1;
+    private long number(Member.Location location) {
+        long number = UUID.randomUUID().getLeastSignificantBits();
+        admit(number, location);
+        return number;
     }
 }

@@ -30,10 +30,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds on the disks the copies that conversions and packing have made of a backup's extents. A converted extent is known by the low word of its id
- * and its length, and a packed one by the index of its pack. Used by one thread.
+ * and its length, and a packed one by the index of its pack. One thread at a time changes it.
  */
 final class LaterCopies {
     /** Begins, with an origin and a length, the list of the chunks of whole copies. */
@@ -64,9 +65,8 @@ final class LaterCopies {
         this.scratch = scratch;
     }
 
-    /** Notes a chunk that the backup does not know. The disks are closed later, so the start of a pack's chunk is read now. */
-    void offer(Transaction tx, Member.Location location, ChunkDescriptor chunk, ChunkStore store)
-            throws ChunkException {
+    /** Notes a chunk that the backup does not know. It comes with the result of {@link #readHead}. */
+    void offer(Transaction tx, Member.Location location, ChunkDescriptor chunk, @Nullable ByteBuffer head) {
         ChunkAddress address = chunk.address();
         FoundChunks.Placed placed = FoundChunks.Placed.of(address);
         DiskSurvey.Holder holder = new DiskSurvey.Holder(address.index(), location);
@@ -75,14 +75,18 @@ final class LaterCopies {
                 tx, key(WHOLE, address.extent().low(), chunk.extentLength(), 0).array(), placed, holder);
         if (PackIndex.mayBePack(address.extent()) && chunk.scheme() instanceof ProtectionScheme.ErasureCoded code) {
             chunks.add(tx, key(PACKS, address.extent(), 0).array(), placed, holder);
-            readHead(tx, chunk, code, store);
+            if (head != null) {
+                noteHead(tx, chunk.address(), chunk.extentLength(), code, head);
+            }
         }
     }
 
-    private static void readHead(
-            Transaction tx, ChunkDescriptor chunk, ProtectionScheme.ErasureCoded code, ChunkStore store)
-            throws ChunkException {
+    /** Reads the start of a pack's chunk while the disks are open. Returns null for other chunks and for unreadable ones. */
+    static @Nullable ByteBuffer readHead(ChunkDescriptor chunk, ChunkStore store) throws ChunkException {
         ChunkAddress address = chunk.address();
+        if (!PackIndex.mayBePack(address.extent()) || !(chunk.scheme() instanceof ProtectionScheme.ErasureCoded)) {
+            return null;
+        }
         ByteBuffer head = ByteBuffer.allocate((int) Math.min(chunk.length(), PackIndex.length(PackIndex.MAX_ENTRIES)));
         try {
             store.read(address, 0, head);
@@ -90,15 +94,24 @@ final class LaterCopies {
             if (e.error() == ChunkError.CORRUPT
                     || e.error() == ChunkError.NOT_FOUND
                     || e.error() == ChunkError.DISK_FAILED) {
-                return;
+                return null;
             }
             throw e;
         }
-        tx.put(BYTES, head(address.extent(), address.index() % code.width()), head.flip());
+        return head.flip();
+    }
+
+    private static void noteHead(
+            Transaction tx,
+            ChunkAddress address,
+            long packLength,
+            ProtectionScheme.ErasureCoded code,
+            ByteBuffer head) {
+        tx.put(BYTES, head(address.extent(), address.index() % code.width()), head);
         firstPiece(tx, address.extent(), code).flatMap(PackIndex::decode).ifPresent(index -> {
             for (PackIndex.Entry entry : index.entries()) {
                 tx.put(Tables.NUMBERS, unclaimed(address.extent(), entry.start()), 1L);
-                Packing packing = new Packing((int) chunk.extentLength(), entry.start(), entry.origin());
+                Packing packing = new Packing((int) packLength, entry.start(), entry.origin());
                 tx.put(
                         SLICES,
                         key(PACKED, entry.origin(), entry.length(), 2 * Long.BYTES)

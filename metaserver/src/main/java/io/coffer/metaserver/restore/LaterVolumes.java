@@ -21,20 +21,21 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Infers the schemes of the volumes that were made after the backup. A chunk names only its code or its replication, so a scheme for each site
- * shows in the slots that were found and the sites that they are in. Used by one thread, which notes all chunks before it asks.
+ * shows in the slots that were found and the sites that they are in. One thread at a time notes chunks, and afterwards several may ask.
  */
 final class LaterVolumes {
     private final ClusterMap backup;
     private final List<VolumeKind> perSiteKinds;
     private final NavigableSet<String> sites = new TreeSet<>();
     private final Map<VolumeId, Found> found = new HashMap<>();
-    private final Map<VolumeId, ProtectionScheme> schemes = new HashMap<>();
+    private final Map<VolumeId, ProtectionScheme> schemes = new ConcurrentHashMap<>();
 
     /** @param sites by slot */
     private record Found(ProtectionScheme layout, NavigableMap<Integer, String> sites) {}

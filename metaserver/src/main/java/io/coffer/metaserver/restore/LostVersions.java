@@ -1,7 +1,6 @@
 package io.coffer.metaserver.restore;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentRows;
@@ -17,10 +16,13 @@ import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.Snapshot;
 import io.coffer.metaserver.store.Table;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** Finds the versions of objects that restored metadata name and that can't be read from the disks that survived. */
 public final class LostVersions {
+    private static final int ROWS_PER_REPORT = 1000;
+
     private final RestoredMetadata metadata;
     private final DiskSurvey disks;
     private final ClusterMap map;
@@ -41,28 +43,38 @@ public final class LostVersions {
 
     /** Goes through all versions. Returns how many there are, lost ones included. */
     public long find(Consumer<Lost> lost) {
-        long versions = 0;
-        for (GroupId group : metadata.bucketGroups()) {
-            try (Snapshot rows = metadata.store(group).snapshot()) {
-                versions += findLost(rows, ObjectRows.OBJECTS, lost) + findLost(rows, ObjectRows.VERSIONS, lost);
+        AtomicLong versions = new AtomicLong();
+        metadata.eachGroup(RestoreProgress.Stage.LOSSES, List.of(ObjectRows.OBJECTS, ObjectRows.VERSIONS), store -> {
+            try (Snapshot rows = store.snapshot()) {
+                versions.addAndGet(
+                        findLost(rows, ObjectRows.OBJECTS, lost) + findLost(rows, ObjectRows.VERSIONS, lost));
             }
-        }
-        return versions;
+        });
+        return versions.get();
+    }
+
+    private synchronized void report(Consumer<Lost> lost, Lost version) {
+        lost.accept(version);
     }
 
     private long findLost(Snapshot rows, Table<StoredVersion> table, Consumer<Lost> lost) {
         boolean current = table.equals(ObjectRows.OBJECTS);
         long versions = 0;
         try (Rows<StoredVersion> found = rows.scan(table, new byte[0], null)) {
-            for (; found.valid(); found.next()) {
+            for (long count = 1; found.valid(); found.next(), count++) {
+                if (count % ROWS_PER_REPORT == 0) {
+                    metadata.progress().advance(ROWS_PER_REPORT);
+                }
                 StoredVersion version = found.value();
                 versions += version.deleteMarker() ? 0 : 1;
                 if (!isThere(rows, version.content())) {
                     byte[] row = found.key();
-                    lost.accept(new Lost(
-                            metadata.nameOf(Keys.numberOf(row)),
-                            Keys.text(current ? ObjectRows.objectKey(row) : Keys.escapedKey(row), 0),
-                            current ? "" : version.id().toString()));
+                    report(
+                            lost,
+                            new Lost(
+                                    metadata.nameOf(Keys.numberOf(row)),
+                                    Keys.text(current ? ObjectRows.objectKey(row) : Keys.escapedKey(row), 0),
+                                    current ? "" : version.id().toString()));
                 }
             }
         }

@@ -4,7 +4,6 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Sites;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.metaserver.state.Stamp;
@@ -34,22 +33,22 @@ import java.util.function.Function;
 
 /**
  * Moves the runs of a backup to the copies that conversions and packing have made since. The former extents were deleted after those moves, so
- * the objects would be lost otherwise. A run stays where it is unless a copy tolerates more failures. Used by one thread.
+ * the objects would be lost otherwise. A run stays where it is unless a copy tolerates more failures. It works on the groups side by side.
  */
 final class MovedRuns {
     private static final int ROWS_AT_ONCE = 1000;
 
     private final RestoredMetadata metadata;
     private final DiskSurvey survey;
-    private final GroupStore scratch;
+
     private final Map<VolumeId, Volume> volumes;
     private final Map<VolumeId, VolumeKind> needed = new TreeMap<>();
     private boolean usesLaterPacks;
 
-    MovedRuns(RestoredMetadata metadata, GroupStore scratch) {
+    MovedRuns(RestoredMetadata metadata) {
         this.metadata = metadata;
         this.survey = metadata.survey();
-        this.scratch = scratch;
+
         this.volumes = metadata.map().volumes();
     }
 
@@ -59,14 +58,16 @@ final class MovedRuns {
      * @return the volumes that these extents lie in, with the kind that each has if it was made after the backup
      */
     Map<VolumeId, VolumeKind> move() {
-        for (GroupId group : metadata.bucketGroups()) {
-            GroupStore store = metadata.store(group);
-            for (Table<StoredVersion> table : List.of(ObjectRows.OBJECTS, ObjectRows.VERSIONS)) {
-                move(store, table, StoredVersion::content, StoredVersion::withContent);
-            }
-            move(store, ContentRows.PARTS, StoredPart::content, StoredPart::withContent);
-            move(store, ContentRows.PIECES, StoredPiece::content, StoredPiece::withContent);
-        }
+        metadata.eachGroup(
+                RestoreProgress.Stage.MOVES,
+                List.of(ObjectRows.OBJECTS, ObjectRows.VERSIONS, ContentRows.PARTS, ContentRows.PIECES),
+                store -> {
+                    for (Table<StoredVersion> table : List.of(ObjectRows.OBJECTS, ObjectRows.VERSIONS)) {
+                        move(store, table, StoredVersion::content, StoredVersion::withContent);
+                    }
+                    move(store, ContentRows.PARTS, StoredPart::content, StoredPart::withContent);
+                    move(store, ContentRows.PIECES, StoredPiece::content, StoredPiece::withContent);
+                });
         return needed;
     }
 
@@ -78,7 +79,8 @@ final class MovedRuns {
                 Transaction tx = store.begin();
                 Stamp stamp = RestoredMetadata.nextStamp(tx);
                 RunMoves moves = new RunMoves(tx, stamp);
-                for (int count = 0; count < ROWS_AT_ONCE && rows.valid(); count++, rows.next()) {
+                int count = 0;
+                for (; count < ROWS_AT_ONCE && rows.valid(); count++, rows.next()) {
                     V row = rows.value();
                     if (content.apply(row) instanceof Content.Runs(List<StoredRun> runs)) {
                         List<StoredRun> moved =
@@ -88,6 +90,7 @@ final class MovedRuns {
                         }
                     }
                 }
+                metadata.progress().advance(count);
                 if (moves.finish() > 0) {
                     tx.put(Tables.NUMBERS, Tables.CLOCK, stamp.end());
                     store.commit(tx, store.applied());
@@ -141,7 +144,7 @@ final class MovedRuns {
         return moved;
     }
 
-    private void claim(Transaction tx, ExtentSlice packed) {
+    private synchronized void claim(Transaction tx, ExtentSlice packed) {
         usesLaterPacks = true;
         if (survey.laterCopies().claim(packed)) {
             StoredExtent pack = ContentRules.requireExtent(tx, packed.extent());
@@ -162,15 +165,15 @@ final class MovedRuns {
                 : survey.spare(volume.scheme(), survey.holders(new FoundChunks.Placed(slice.extent(), slice.volume())));
     }
 
-    private void adopt(LaterCopies.Copy copy, Sites sites) {
+    private synchronized void adopt(LaterCopies.Copy copy, Sites sites) {
         ExtentSlice slice = copy.slice();
         ProtectionScheme scheme = survey.laterVolumes().scheme(slice.volume());
-        Transaction tx = scratch.begin();
+
         for (DiskSurvey.Holder holder : copy.holders()) {
-            survey.note(tx, new FoundChunks.Placed(slice.extent(), slice.volume()), holder);
+            survey.note(new FoundChunks.Placed(slice.extent(), slice.volume()), holder);
             survey.recognise(Math.ceilDiv(slice.lengthOnDisks(), scheme.readQuorum()));
         }
-        scratch.commit(tx, DiskSurvey.SCRATCH_INDEX);
+
         needed.computeIfAbsent(
                 slice.volume(), id -> survey.laterVolumes().kind(id, new VolumeKind(scheme, null, sites)));
     }

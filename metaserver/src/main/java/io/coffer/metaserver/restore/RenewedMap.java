@@ -14,7 +14,6 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.metaserver.state.cluster.ClusterRows;
 import io.coffer.metaserver.state.cluster.DiskReport;
 import io.coffer.metaserver.store.Transaction;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -81,8 +80,7 @@ final class RenewedMap {
                         new DiskReport(disk.sequence(), nowMillis));
             }
         });
-        Map<VolumeId, Volume> volumes = new HashMap<>();
-        before.volumes().forEach((id, volume) -> volumes.put(id, survey.relocate(volume)));
+        Map<VolumeId, Volume> volumes = survey.relocate(before.volumes().values());
         needed.forEach((id, kind) -> volumes.computeIfAbsent(id, later -> survey.discover(id, kind)));
         volumes.values().forEach(this::put);
         return volumes;

@@ -1,13 +1,14 @@
 package io.coffer.metaserver.restore;
 
 import io.coffer.common.backup.DamagedException;
+import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ClusterId;
-import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.id.VolumeId;
@@ -32,11 +33,13 @@ import io.coffer.metaserver.state.cluster.ClusterRows;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.store.AppliedIndex;
+import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.GroupKind;
 import io.coffer.metaserver.store.GroupStore;
 import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.StoreException;
 import io.coffer.metaserver.store.StoreResources;
+import io.coffer.metaserver.store.Table;
 import io.coffer.metaserver.store.Tables;
 import io.coffer.metaserver.store.Transaction;
 import java.io.IOException;
@@ -47,6 +50,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * The states of all groups out of a backup, open to be put right before anything serves them. Since the backup the store went on: it gave out
@@ -57,8 +61,14 @@ public final class RestoredMetadata implements AutoCloseable {
     /** More than any number rises in the life of a store. */
     private static final long LEAP = 1L << 40;
 
-    private static final long CACHE_BYTES = 64L << 20;
-    private static final long WRITE_BUFFER_BYTES = 32L << 20;
+    /** Twice the processors, because the threads also wait for the metadata disk. */
+    public static final int THREADS = 2 * Runtime.getRuntime().availableProcessors();
+
+    private static final long CACHE_BYTES =
+            Math.max(64L << 20, Runtime.getRuntime().maxMemory() / 2);
+    private static final long WRITE_BUFFER_BYTES = CACHE_BYTES / 2;
+    private static final int DISKS_PER_STORE = 4;
+    private static final int MAX_LISTING_STORES = 32;
     private static final int PURGED_AT_ONCE = 1000;
 
     private final StoreResources resources = new StoreResources(CACHE_BYTES, WRITE_BUFFER_BYTES);
@@ -67,9 +77,13 @@ public final class RestoredMetadata implements AutoCloseable {
     private final GroupStore scratch;
     private final DiskSurvey survey;
 
-    private RestoredMetadata(String scratchDirectory) {
+    private final DiskListings listings = new DiskListings();
+    private final RestoreProgress progress;
+
+    private RestoredMetadata(String scratchDirectory, RestoreProgress progress) {
+        this.progress = progress;
         this.scratch = GroupStore.open(scratchDirectory, GroupKind.SYSTEM, resources);
-        this.survey = new DiskSurvey(this, scratch);
+        this.survey = new DiskSurvey(this, scratch, listings);
     }
 
     /**
@@ -77,10 +91,13 @@ public final class RestoredMetadata implements AutoCloseable {
      *
      * @param directories of the groups, the system group among them
      * @param scratch a new directory, which the caller deletes
+     * @param listings the prefix of further directories, which an earlier attempt with the same backup may have left
      * @throws IOException if one is damaged or from a newer release; the message is for an operator
      */
-    public static RestoredMetadata open(Map<GroupId, String> directories, String scratch) throws IOException {
-        RestoredMetadata opened = new RestoredMetadata(scratch);
+    public static RestoredMetadata open(
+            Map<GroupId, String> directories, String scratch, String listings, RestoreProgress progress)
+            throws IOException {
+        RestoredMetadata opened = new RestoredMetadata(scratch, progress);
         boolean complete = false;
         try {
             for (Map.Entry<GroupId, String> group : directories.entrySet()) {
@@ -93,6 +110,9 @@ public final class RestoredMetadata implements AutoCloseable {
             if (!opened.stores.keySet().containsAll(opened.map().groups().keySet())) {
                 throw new DamagedException("the backup lacks a metadata group");
             }
+            int count = Math.clamp(Math.ceilDiv(opened.map().disks().size(), DISKS_PER_STORE), 1, MAX_LISTING_STORES);
+            StoreResources.requireBackgroundThreads(Math.min(count, THREADS));
+            opened.listings.open(listings, count, opened.resources);
             complete = true;
             return opened;
         } catch (StoreException e) {
@@ -132,9 +152,34 @@ public final class RestoredMetadata implements AutoCloseable {
         return survey;
     }
 
-    boolean knows(ExtentId extent) {
-        byte[] row = ContentRows.extent(extent);
-        return bucketGroups().stream().anyMatch(group -> store(group).begin().get(ContentRows.EXTENTS, row) != null);
+    RestoreProgress progress() {
+        return progress;
+    }
+
+    /** Divides chunks by whether a group counts their extents. The group of the last match is asked first. */
+    void divide(List<ChunkDescriptor> chunks, List<ChunkDescriptor> named, List<ChunkDescriptor> unknown) {
+        List<GroupStore> groups =
+                new ArrayList<>(bucketGroups().stream().map(this::store).toList());
+        for (ChunkDescriptor chunk : chunks) {
+            byte[] row = ContentRows.extent(chunk.address().extent());
+            int at = 0;
+            while (at < groups.size() && groups.get(at).begin().get(ContentRows.EXTENTS, row) == null) {
+                at++;
+            }
+            if (at == groups.size()) {
+                unknown.add(chunk);
+            } else {
+                named.add(chunk);
+                groups.addFirst(groups.remove(at));
+            }
+        }
+    }
+
+    /** Runs a stage that scans these tables, on the bucket groups side by side. */
+    void eachGroup(RestoreProgress.Stage stage, List<Table<?>> tables, Consumer<GroupStore> scan) {
+        Family[] families = tables.stream().map(Table::family).distinct().toArray(Family[]::new);
+        bucketGroups().forEach(group -> progress.expect(stage, store(group).estimatedRows(families)));
+        Parallel.forEach("restore", THREADS, bucketGroups(), group -> scan.accept(store(group)));
     }
 
     private GroupStore system() {
@@ -175,7 +220,7 @@ public final class RestoredMetadata implements AutoCloseable {
             RenewedMap map = new RenewedMap(system, map(), nowMillis);
             founder.ifPresent(map::replaceMetaservers);
             Successors successors = survey.successors();
-            MovedRuns runs = new MovedRuns(this, scratch);
+            MovedRuns runs = new MovedRuns(this);
             Map<VolumeId, VolumeKind> needed = runs.move();
             // A pack proves that the upgrade was finished after the backup, and earlier releases would misread it.
             int version = runs.usesLaterPacks() ? KnownVersions.DISK_FAULTS : KnownVersions.FIRST;
@@ -278,6 +323,7 @@ public final class RestoredMetadata implements AutoCloseable {
         stores.values().forEach(GroupStore::close);
         stores.clear();
         scratch.close();
+        listings.close();
         resources.close();
     }
 }

@@ -35,7 +35,7 @@ import java.util.function.BiConsumer;
  * after them, so the objects would be lost otherwise.
  *
  * <p>A successor is known by its id ({@link ExtentId#succeeds}) and its length. Whether its replacement was ever committed doesn't matter: every
- * successor has the stand-in's bytes. Used by one thread, in the order of the methods.
+ * successor has the stand-in's bytes. One thread at a time changes it, in the order of the methods.
  */
 final class Successors {
     /** Begins the scratch rows that lead from the low word and length of a stand-in to its high word. */
@@ -110,16 +110,14 @@ final class Successors {
     Map<VolumeId, VolumeKind> choose() {
         Map<VolumeId, VolumeKind> volumes = new TreeMap<>();
         eachPage((store, page) -> {
-            Transaction tx = scratch.begin();
             for (ExtentSlice standIn : page) {
                 best(candidates(standIn)).ifPresent(best -> {
-                    best.holders().forEach(holder -> survey.note(tx, best.placed(), holder));
+                    best.holders().forEach(holder -> survey.note(best.placed(), holder));
                     VolumeKind wanted = Objects.requireNonNull(standIn.standsInFor());
                     volumes.computeIfAbsent(
                             best.placed().volume(), id -> survey.laterVolumes().kind(id, wanted));
                 });
             }
-            scratch.commit(tx, DiskSurvey.SCRATCH_INDEX);
         });
         return volumes;
     }

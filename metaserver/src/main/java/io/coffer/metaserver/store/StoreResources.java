@@ -61,6 +61,12 @@ public final class StoreResources implements AutoCloseable {
         shared.incBackgroundThreadsIfNeeded(shared.getBackgroundThreads(Priority.LOW) + stores, Priority.LOW);
     }
 
+    /** Lets this many stores of the process flush and compact at once. */
+    public static void requireBackgroundThreads(int stores) {
+        Env.getDefault().incBackgroundThreadsIfNeeded(stores, Priority.HIGH);
+        Env.getDefault().incBackgroundThreadsIfNeeded(stores, Priority.LOW);
+    }
+
     /** Options with the cache of bodies, to be copied. */
     ColumnFamilyOptions bodies() {
         return bodies;

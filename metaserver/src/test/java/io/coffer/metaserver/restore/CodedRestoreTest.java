@@ -84,7 +84,7 @@ final class CodedRestoreTest extends RestoreFixture {
         assertThat(sliceOf("a")).isEqualTo(new ExtentSlice(coded, CODED.id(), GROUP, LENGTH, 0, LENGTH));
         assertThat(membersOf(CODED)).isEqualTo(volume(2, KIND, 0, 1, 5, 6, 7).members());
         assertThat(waiting()).isZero();
-        assertThat(restored.knows(coded)).isTrue();
+        assertThat(isCounted(coded)).isTrue();
         assertThat(restored.survey().unknown().chunks()).isZero();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkDescriptor;
+import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
@@ -50,6 +51,7 @@ import io.coffer.metaserver.query.BucketGroupQueries;
 import io.coffer.metaserver.state.RowInvariants;
 import io.coffer.metaserver.state.cluster.ClusterRows;
 import io.coffer.metaserver.state.cluster.MapRows;
+import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.store.Snapshot;
 import io.coffer.metaserver.store.Transaction;
 import java.nio.file.Path;
@@ -62,6 +64,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,6 +92,8 @@ abstract class RestoreFixture {
     Bucket bucket;
     RestoredMetadata restored;
     long takenMillis;
+    private int attempts;
+    UnaryOperator<ChunkStore> watch = UnaryOperator.identity();
     final List<Volume> alsoInTheBackup = new ArrayList<>();
 
     static Member member(int disk) {
@@ -194,14 +199,26 @@ abstract class RestoreFixture {
 
     /** Restores a month after the backup, and returns the keys that are lost. */
     List<String> restore(Integer... away) throws Exception {
-        group.close();
+        survey(away);
+        return renew();
+    }
+
+    /** Opens the backup and lists the disks. A second call acts like a restore after an interruption. */
+    void survey(Integer... away) throws Exception {
+        if (restored == null) {
+            group.close();
+        } else {
+            restored.close();
+        }
         restored = RestoredMetadata.open(
                 Map.of(
                         GroupId.SYSTEM,
                         temp.resolve("0").toString(),
                         GROUP,
                         temp.resolve("1").toString()),
-                temp.resolve("scratch").toString());
+                temp.resolve("scratch" + attempts++).toString(),
+                temp.resolve("listings").toString(),
+                RestoreProgress.silent());
         addVolumesToTheBackup();
         assertThat(restored.map().volumes())
                 .containsKeys(COPIES.id(), CODED.id())
@@ -209,9 +226,15 @@ abstract class RestoreFixture {
         for (int disk = 0; disk < DISKS; disk++) {
             if (!List.of(away).contains(disk)) {
                 restored.survey()
-                        .add(node(member(disk)), disks.of(member(disk).node()).orElseThrow(), trouble -> {});
+                        .add(
+                                node(member(disk)),
+                                watch.apply(disks.of(member(disk).node()).orElseThrow()),
+                                trouble -> {});
             }
         }
+    }
+
+    private List<String> renew() throws Exception {
         restored.renew(
                 CLUSTER,
                 new BackupNotes(UUID.randomUUID(), takenMillis),
@@ -262,5 +285,9 @@ abstract class RestoreFixture {
 
     List<Member> membersOf(Volume volume) {
         return restored.map().volumes().get(volume.id()).members();
+    }
+
+    boolean isCounted(ExtentId extent) {
+        return restored.store(GROUP).begin().get(ContentRows.EXTENTS, ContentRows.extent(extent)) != null;
     }
 }
