@@ -241,6 +241,7 @@ public final class Gateway implements Measured {
                 certificates().job(self),
                 features.history.job(() -> features.storageSampler.objects().orElse(Sample.Levels.UNKNOWN))));
         jobs.add(features.quotaSurvey.job(share));
+        jobs.add(features.verifier.background().job(share));
         access.federation.job(share).ifPresent(jobs::add);
         // Without a root key nothing can be unwrapped, so other gateways do the rewraps.
         if (store.keys.isOffered()) {

@@ -92,6 +92,7 @@ public enum JobKind {
             "Records the changed sizes of buckets, and counts all objects for the history."),
     USAGE_TRAFFIC(
             Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the requests and bytes that a gateway has counted."),
+    VERIFICATION(Ownership.SHARE, Pause.ALLOWED, "bytes", "Runs the verification that an operator has started."),
     VOLUME_CREATION(
             Ownership.LEADER,
             Pause.REFUSED,

@@ -20,6 +20,8 @@ public final class ValueNames {
     public static final String DELIVERY_PURGES = listed("delivery-purges");
     public static final String HELD_ORPHANS = listed("held-orphans");
     public static final String LOST_VOLUMES = listed("lost-volumes");
+    public static final String VERIFICATION = listed("verification");
+    public static final String VERIFICATION_SHARE = listed("verification-share/");
     public static final String BACKUP_JOBS = listed("backup-jobs");
     public static final String BACKUP_NOTES = listed("backup-notes");
     public static final String BACKUP_MARKS = listed("backup-marks");

@@ -88,6 +88,9 @@ final class ClusterBackupTest {
         assertThat(cluster.request("GET", "/kept/" + OBJECTS, new byte[0]).statusCode())
                 .isEqualTo(404);
         put(OBJECTS);
+        assertThat(admin("verification", "start", "--parallel", "4")).startsWith("0 ");
+        SOON.untilAsserted(() ->
+                assertThat(admin("verification", "status")).startsWith("0 DONE").contains("13 whole"));
     }
 
     @Test

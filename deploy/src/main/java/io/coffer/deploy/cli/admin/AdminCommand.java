@@ -75,6 +75,7 @@ public final class AdminCommand implements Callable<Integer> {
             RebalanceCommand.class,
             UpgradeCommand.class,
             VerifyCommand.class,
+            VerificationCommand.class,
             WebsiteCommand.class);
 
     private static final String DEFAULT_SERVER = "http://127.0.0.1:9001";

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -63,7 +64,8 @@ final class VerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws AdminFailure, InterruptedException {
-        Map<String, Object> request = request();
+        Map<String, Object> request =
+                request(target, quick, problem -> new ParameterException(spec.commandLine(), problem));
         VerifySummary summary = new VerifySummary(quick, target == null);
         try (AdminClient client = admin.client()) {
             JsonNode page = client.post(request, "verify");
@@ -84,11 +86,11 @@ final class VerifyCommand implements Callable<Integer> {
         return summary.exitCode();
     }
 
-    private Map<String, Object> request() {
+    static Map<String, Object> request(
+            @Nullable String target, boolean quick, Function<String, ParameterException> misuse) {
         String[] parts = (target == null ? "" : target.replaceFirst("(?i)^s3://", "")).split("/", 2);
         if (target != null && parts[0].isBlank()) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw misuse.apply(
                     "'" + target + "' names no bucket: give BUCKET, BUCKET/PREFIX, or nothing for everything");
         }
         return new HashMap<>(

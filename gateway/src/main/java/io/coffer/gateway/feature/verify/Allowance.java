@@ -2,7 +2,7 @@ package io.coffer.gateway.feature.verify;
 
 import io.coffer.common.time.Ticker;
 
-/** What is left of one page's budget. Every page takes at least one step, so a verification always advances. Used by one thread. */
+/** What is left of one page's budget. Every page takes at least one step, so a verification always advances. Thread-safe. */
 final class Allowance {
     private final Ticker ticker;
     private final Verifier.Budget budget;
@@ -16,11 +16,11 @@ final class Allowance {
     }
 
     /** Notes that the cursor has moved. */
-    void step() {
+    synchronized void step() {
         steps++;
     }
 
-    boolean isSpent() {
+    synchronized boolean isSpent() {
         return steps >= budget.steps()
                 || (steps > 0 && ticker.nanos() - startNanos >= budget.time().toNanos());
     }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** From the metadata to the data: visits every version of a bucket, then every part of its uploads, during one page. Used by one thread. */
 final class BucketWalk {
     /** Entries that are listed at a time. Those that the page has no time for are listed again. */
-    private static final int LISTED = 200;
+    static final int LISTED = 200;
 
     private final MetadataService metadata;
     private final BucketLister lister;

@@ -43,16 +43,19 @@ final class ExtentCheck {
     }
 
     ExtentHealth check(ExtentSlice slice) throws RequestException {
-        ExtentHealth health = proven.find(cursor.run(), slice.extent());
-        if (health == null) {
-            health = prove(slice);
-            List<GroupId> ownerFirst = Stream.concat(Stream.of(slice.owner()), disks.map().bucketGroups().stream())
-                    .distinct()
-                    .toList();
-            if (!lookups.uncounted(List.of(slice.extent()), ownerFirst).isEmpty()) {
-                health = health.contradicted("no bucket group counts the extent, so its chunks pass for orphans");
+        ExtentHealth health;
+        synchronized (proven.lockOf(cursor.run(), slice.extent())) {
+            health = proven.find(cursor.run(), slice.extent());
+            if (health == null) {
+                health = prove(slice);
+                List<GroupId> ownerFirst = Stream.concat(Stream.of(slice.owner()), disks.map().bucketGroups().stream())
+                        .distinct()
+                        .toList();
+                if (!lookups.uncounted(List.of(slice.extent()), ownerFirst).isEmpty()) {
+                    health = health.contradicted("no bucket group counts the extent, so its chunks pass for orphans");
+                }
+                proven.keep(cursor.run(), slice.extent(), health);
             }
-            proven.keep(cursor.run(), slice.extent(), health);
         }
         return health.verdict() == Verdict.LOST && survivesItsPack(slice) ? health.survived() : health;
     }

@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.verify;
 import io.coffer.common.id.ExtentId;
 import io.coffer.gateway.core.cache.Caches;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,13 @@ final class ProvenExtents {
     private record Key(long run, ExtentId extent) {}
 
     private final Map<Key, ExtentHealth> verdicts = Caches.ofEntries(MAX_ENTRIES);
+
+    private final Object[] locks = Stream.generate(Object::new).limit(1024).toArray();
+
+    /** Held while an extent is read, so that the threads that check the objects of one pack read it once. */
+    Object lockOf(long run, ExtentId extent) {
+        return locks[Math.floorMod(new Key(run, extent).hashCode(), locks.length)];
+    }
 
     @Nullable
     ExtentHealth find(long run, ExtentId extent) {

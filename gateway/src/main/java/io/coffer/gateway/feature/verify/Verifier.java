@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.verify;
 
 import io.coffer.common.chunk.ChunkStores;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -62,6 +63,18 @@ public final class Verifier {
     /** The walk that lists the objects of volumes beyond repair. */
     public LostVolumes lostVolumes() {
         return new LostVolumes(metadata, maps, stores, () -> new Allowance(ticker, budget));
+    }
+
+    /** The verification that the gateways run in the background. */
+    public Verifications background() {
+        return new Verifications(metadata, maps, this);
+    }
+
+    /** Takes a share of a background verification one page further. */
+    ShareState advance(Verification run, int share, ShareState from) throws RequestException {
+        Allowance allowance = new Allowance(ticker, new Budget(budget.time(), budget.steps() * run.parallel()));
+        ClusterMap map = maps.refresh();
+        return new SharePage(metadata, () -> new Disks(stores, map), proven, allowance, run, share, from).run();
     }
 
     /** Where a verification begins. NoSuchBucket if the scope names none. */

@@ -1,4 +1,8 @@
-/** Checks metadata and chunks against each other, a page at a time, and reports unhealthy objects. */
+/**
+ * Checks metadata and chunks against each other, a page at a time, and reports unhealthy objects.
+ *
+ * <p>May use: Jackson.
+ */
 @NullMarked
 package io.coffer.gateway.feature.verify;
 

@@ -255,6 +255,9 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FOR       POST rebalance/plan {}
             FO        PUT rebalance {"prefer":"spread"}
             FO        POST verify {}
+            FO        POST verification {}
+            FO        GET verification
+            FO        DELETE verification
             FOR       GET lost-volumes
             FO        POST lost-volumes/objects {}
             F         POST volumes/7/give-up {}

@@ -2,10 +2,12 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
@@ -84,5 +86,18 @@ class VerifyOperationsTest extends AdminFixture {
                 .forEach((value, cause) -> assertThat(run("POST", "/v1/verify", "{\"prefix\":" + value + "}")
                                 .text())
                         .contains(cause));
+    }
+
+    @Test
+    void oneBackgroundVerificationRunsAtATime() {
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        refused(run("POST", "/v1/verification", "{\"parallel\":17}"), 400, "InvalidArgument");
+        refused(run("POST", "/v1/verification", "{\"days\":0}"), 400, "InvalidArgument");
+        refused(run("POST", "/v1/verification", "{\"bucket\":\"nothing\"}"), 404, "NoSuchBucket");
+        refused(run("GET", "/v1/verification", ""), 404, "NoSuchVerification");
+        run("POST", "/v1/verification", "{}");
+        refused(run("POST", "/v1/verification", "{}"), 409, "VerificationRunning");
+        run("DELETE", "/v1/verification", "");
+        assertThat(ok("GET", "/v1/verification", "").get("state").asString()).isEqualTo("CANCELLED");
     }
 }

@@ -148,7 +148,6 @@ final class BucketDocumentsTest {
 
     @Test
     void whatIsKeptHasBounds() throws RequestException {
-
         int buckets = (int) (BucketDocuments.MAX_BYTES >> 20) + 8;
         List<Bucket> all = IntStream.range(0, buckets)
                 .mapToObj(i -> store(group.given().bucket("b" + i, OWNER), ByteBuffer.allocate(1 << 20)))

@@ -31,6 +31,7 @@ public final class ClusterRoutes {
                         disks(disks, orphans),
                         DrainRoutes.of(parts),
                         new LostVolumeOperations(parts).routes(),
+                        new VerificationOperations(parts.verifier()).routes(),
                         backups(backups),
                         jobs(new JobOperations(parts.metadata())),
                         upgrades(new UpgradeOperations(parts.metadata(), parts.copied(), parts.health()::backups)))

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 
 /** Verification in the admin interface: each call answers one page, and a token with which the next call goes on. Thread-safe. */
@@ -81,20 +82,25 @@ final class VerifyOperations {
     VerifiedPage verify(AdminRequest request) throws AdminException, RequestException {
         Verifier.Page page = verifier.page(cursor(request));
         Report report = page.report();
-        Map<String, Long> counts = new LinkedHashMap<>();
-        for (Report.Count count : Report.Count.values()) {
-            counts.put(name(count), report.count(count));
-        }
+
         Cursor next = page.next();
         return new VerifiedPage(
-                counts,
+                counts(report::count),
                 report.affected().stream().map(ListedObject::of).toList(),
                 report.disks(),
                 next == null ? "" : place(next),
                 PageTokens.of(next));
     }
 
-    private Cursor cursor(AdminRequest request) throws AdminException, RequestException {
+    static Map<String, Long> counts(ToLongFunction<Report.Count> value) {
+        Map<String, Long> counts = new LinkedHashMap<>();
+        for (Report.Count count : Report.Count.values()) {
+            counts.put(name(count), value.applyAsLong(count));
+        }
+        return counts;
+    }
+
+    static VerifyScope scope(AdminRequest request) throws AdminException {
         VerifyScope scope =
                 new VerifyScope(request.optional("bucket"), request.optional("prefix"), request.flag("quick"));
         if (scope.bucket().isEmpty() && !scope.prefix().isEmpty()) {
@@ -103,6 +109,11 @@ final class VerifyOperations {
         if (scope.prefix().getBytes(StandardCharsets.UTF_8).length > MAX_PREFIX_BYTES) {
             throw AdminException.invalid("'prefix' has more than " + MAX_PREFIX_BYTES + " bytes, which no key has");
         }
+        return scope;
+    }
+
+    private Cursor cursor(AdminRequest request) throws AdminException, RequestException {
+        VerifyScope scope = scope(request);
         String token = request.optional("after");
         if (token.isEmpty()) {
             return begin(scope);
@@ -113,7 +124,7 @@ final class VerifyOperations {
                         "'after' is not the 'next' of a page with the same bucket, prefix and mode"));
     }
 
-    private Cursor begin(VerifyScope scope) throws AdminException, RequestException {
+    Cursor begin(VerifyScope scope) throws AdminException, RequestException {
         try {
             return verifier.begin(scope);
         } catch (RequestException e) {
