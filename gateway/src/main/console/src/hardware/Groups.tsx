@@ -3,6 +3,7 @@ import { BookMarked } from "lucide-react";
 import { Link } from "react-router";
 import { type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
+import { bytes, count } from "../language/format";
 import { DataTable } from "../ui/DataTable";
 import { Empty } from "../ui/Empty";
 import { address } from "../ui/useParameter";
@@ -37,6 +38,12 @@ export function Groups({ nodes }: { nodes: Node[] }) {
           )}
         </Link>
       ))}
+      {group.movingTo && <Text size="sm">{`${group.movingFrom}: ${t.memberMoving(group.movingTo)}`}</Text>}
+      {group.draining
+        .filter((member) => member !== group.movingFrom)
+        .map((member) => (
+          <Text key={member} size="sm">{`${member}: ${t.memberWaiting}`}</Text>
+        ))}
     </Group>
   );
   return (
@@ -57,6 +64,8 @@ export function Groups({ nodes }: { nodes: Node[] }) {
           },
           { title: t.state, width: 210, wideOnly: true, cell: health },
           { title: t.members, cell: members },
+          { title: t.groupSize, width: 100, wideOnly: true, cell: (group) => bytes(group.sizeBytes) },
+          { title: t.groupLoad, width: 110, wideOnly: true, cell: (group) => count(group.requestsPerSecond) },
           { title: t.preferredLeader, width: 180, wideOnly: true, cell: (group) => <Name>{group.leader}</Name> },
         ]}
       />

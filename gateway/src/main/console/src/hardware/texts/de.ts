@@ -206,7 +206,8 @@ export const de: typeof en = {
   drain: "Leeren",
   drainEffect:
     "Verschiebt seine Daten auf andere Knoten und gibt ihm keine neuen. Die anderen müssen für die Schutzrichtlinien genügen.",
-  drainMetaserverEffect: "Metadatengruppen nehmen einen Metaserver nicht auf, solange er geleert wird.",
+  drainMetaserverEffect:
+    "Verschiebt seine Mitglieder der Metadatengruppen auf andere Metaserver. Ein Mitglied bleibt, solange seine Gruppe sonst weniger Ausfälle vertrüge.",
   drained: (name) => `${name} wird geleert.`,
   drainLeft: (members, size) => `Noch zu verschiebende Volume-Mitglieder: ${members} (${size}).`,
   drainEmpty: "Das Leeren ist abgeschlossen. Der Speicher braucht nichts mehr, was hier liegt.",
@@ -237,8 +238,8 @@ export const de: typeof en = {
   markLostText:
     "Seine Daten werden jetzt auf den anderen Knoten aufgebaut, was deren Platten und das Netz belastet. Nichts wird gelöscht, und der Knoten kehrt zurück, wenn er wieder antwortet.",
   joinGroups: "In Gruppen aufnehmen",
-  joinGroupsEffect: "Gibt ihm eine Kopie aller Metadaten und eine Stimme in jeder Gruppe.",
-  joinedGroups: (name) => `${name} tritt allen Gruppen bei.`,
+  joinGroupsEffect: "Bis zu fünf Metaserver haben dann jede Gruppe. Mehr Metaserver teilen sich die Gruppen.",
+  joinedGroups: (name) => `${name} erhält seinen Anteil an den Gruppen.`,
   leaveGroups: "Aus Gruppen nehmen",
   leaveGroupsTitle: (name) => `${name} aus den Metadatengruppen nehmen`,
   leaveGroupsEffect:
@@ -285,6 +286,10 @@ export const de: typeof en = {
   systemGroup: "System",
   bucketGroup: (id) => `Buckets ${id}`,
   members: "Mitglieder",
+  groupSize: "Größe",
+  groupLoad: "Anfragen/s",
+  memberMoving: (to) => `Zieht nach ${to} um`,
+  memberWaiting: "Wartet auf Ersatz",
   preferredLeader: "Bevorzugter Leader",
   catchingUp: "Holt auf",
   noMajority: "Keine Mehrheit",

@@ -198,7 +198,8 @@ export const en = {
   drain: "Drain",
   drainEffect:
     "Moves its data to other nodes, and gives it no new data. The others must be enough for the protection policies.",
-  drainMetaserverEffect: "Metadata groups do not take in a metaserver while it is drained.",
+  drainMetaserverEffect:
+    "Moves its members of metadata groups to other metaservers. A member stays until it can leave without lowering the tolerance of its group.",
   drained: (name: string) => `${name} is being drained.`,
   drainLeft: (members: string, size: string) => `Volume members that have yet to move: ${members} (${size}).`,
   drainEmpty: "The drain has finished. The store needs nothing that is stored here.",
@@ -228,8 +229,8 @@ export const en = {
   markLostText:
     "Its data are rebuilt on the other nodes now, which loads their disks and the network. Nothing is erased, and the node rejoins if it answers again.",
   joinGroups: "Add to the groups",
-  joinGroupsEffect: "Gives it a copy of all metadata, and a vote in every group.",
-  joinedGroups: (name: string) => `${name} is joining every group.`,
+  joinGroupsEffect: "Up to five metaservers then have every group. More metaservers share the groups.",
+  joinedGroups: (name: string) => `${name} is getting its share of the groups.`,
   leaveGroups: "Take out of the groups",
   leaveGroupsTitle: (name: string) => `Take ${name} out of the metadata groups`,
   leaveGroupsEffect: "The metadata lose this copy, and may tolerate fewer failures. Add another metaserver first.",
@@ -273,6 +274,10 @@ export const en = {
   systemGroup: "System",
   bucketGroup: (id: string) => `Buckets ${id}`,
   members: "Members",
+  groupSize: "Size",
+  groupLoad: "Requests/s",
+  memberMoving: (to: string) => `Moving to ${to}`,
+  memberWaiting: "Waiting for a replacement",
   preferredLeader: "Preferred leader",
   catchingUp: "Catching up",
   noMajority: "No majority",

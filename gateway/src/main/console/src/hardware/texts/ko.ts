@@ -195,7 +195,8 @@ export const ko: typeof en = {
   startNode: "노드를 다시 시작하거나 다른 노드를 추가하고 이 노드를 제거하세요.",
   drain: "비우기",
   drainEffect: "데이터를 다른 노드로 옮기고 새 데이터를 주지 않습니다. 나머지 노드가 보호 정책에 충분해야 합니다.",
-  drainMetaserverEffect: "비우는 중인 메타 서버는 메타데이터 그룹에 들어가지 않습니다.",
+  drainMetaserverEffect:
+    "메타데이터 그룹의 멤버를 다른 메타 서버로 옮깁니다. 그룹의 장애 허용 수준을 낮추지 않고 옮길 수 있을 때까지 멤버는 남아 있습니다.",
   drained: (name) => `${name}을(를) 비우는 중입니다.`,
   drainLeft: (members, size) => `아직 이동할 볼륨 멤버: ${members}개(${size}).`,
   drainEmpty: "비우기가 끝났습니다. 여기에는 스토어에 필요한 데이터가 없습니다.",
@@ -226,8 +227,8 @@ export const ko: typeof en = {
   markLostText:
     "지금 다른 노드에 데이터를 재구축하므로 디스크와 네트워크에 부하가 생깁니다. 지워지는 것은 없으며 노드가 다시 응답하면 복귀합니다.",
   joinGroups: "그룹에 추가",
-  joinGroupsEffect: "모든 메타데이터의 복사본과 각 그룹의 투표권을 줍니다.",
-  joinedGroups: (name) => `${name}이(가) 모든 그룹에 참여하는 중입니다.`,
+  joinGroupsEffect: "메타 서버가 다섯 대 이하이면 모두가 모든 그룹을 가집니다. 그보다 많으면 그룹을 나누어 가집니다.",
+  joinedGroups: (name) => `${name}에 그룹을 배정하는 중입니다.`,
   leaveGroups: "그룹에서 빼기",
   leaveGroupsTitle: (name) => `메타데이터 그룹에서 ${name} 빼기`,
   leaveGroupsEffect:
@@ -272,6 +273,10 @@ export const ko: typeof en = {
   systemGroup: "시스템",
   bucketGroup: (id) => `버킷 ${id}`,
   members: "멤버",
+  groupSize: "크기",
+  groupLoad: "초당 요청",
+  memberMoving: (to) => `${to}(으)로 이동 중`,
+  memberWaiting: "교체 대기 중",
   preferredLeader: "우선 리더",
   catchingUp: "따라잡는 중",
   noMajority: "과반수 없음",

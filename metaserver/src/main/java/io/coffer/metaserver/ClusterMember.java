@@ -158,6 +158,7 @@ final class ClusterMember implements Closeable {
                 raft::group,
                 parts.queries(),
                 parts.feed(),
+                remote.watch()::current,
                 heartbeat -> heard(parts.versions(), heartbeat));
         services.add(metadata);
         services.add(new GroupsRpc(here));

@@ -35,7 +35,8 @@ final class LocalGroupHost implements GroupHost {
 
     @Override
     public Status status() {
-        return new Status(raft.groups().stream().map(ConsensusGroup::status).toList(), space.isTight());
+        return new Status(
+                raft.groups().stream().map(ConsensusGroup::status).toList(), space.isTight(), space.roomBytes());
     }
 
     @Override
@@ -49,6 +50,15 @@ final class LocalGroupHost implements GroupHost {
 
     @Override
     public void drop(GroupId group) throws MetadataUnavailableException {
+        // The request may come late, from a server that no longer leads the system group.
+        if (raft.group(group)
+                .filter(member -> !member.isOutsider()
+                        && member.leader().isPresent()
+                        && member.failure().isEmpty()
+                        && member.damage().isEmpty())
+                .isPresent()) {
+            throw new MetadataUnavailableException("this server is still a member of group " + group.value(), null);
+        }
         members.remove(group);
         try {
             if (raft.group(group).isPresent()) {

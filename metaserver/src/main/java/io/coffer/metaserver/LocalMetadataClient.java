@@ -56,6 +56,7 @@ final class LocalMetadataClient implements MetadataClient {
         } catch (RefusedException | MetadataUnavailableException e) {
             return CompletableFuture.failedFuture(e);
         }
+        member.group().countRequest();
         return member.batcher().submit(request, command);
     }
 

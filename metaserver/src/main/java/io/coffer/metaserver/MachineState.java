@@ -114,6 +114,11 @@ final class MachineState implements ReplicatedState {
     }
 
     @Override
+    public long bytes() {
+        return machine.bytes();
+    }
+
+    @Override
     public long unflushedBytes() throws IOException {
         try {
             return machine.unflushedBytes();

@@ -146,6 +146,7 @@ public final class MetaServer implements Closeable, Measured {
      * @param version of the cluster that the group has reached
      * @param failure why the group has stopped on this server; empty while it runs
      * @param damaged whether files of the group were found damaged on this server
+     * @param outsider whether this server has not joined the group yet, or has left it
      */
     public record GroupStatus(
             GroupId group,
@@ -155,6 +156,7 @@ public final class MetaServer implements Closeable, Measured {
             int version,
             Optional<Throwable> failure,
             boolean damaged,
+            boolean outsider,
             RaftFigures raft) {}
 
     /**
@@ -445,6 +447,7 @@ public final class MetaServer implements Closeable, Measured {
                         member.group().version(),
                         member.group().failure(),
                         member.group().damage().isPresent(),
+                        member.group().isOutsider(),
                         member.group().figures()))
                 .toList();
     }

@@ -102,6 +102,11 @@ final class MetadataSpace {
         return usable() < reserveBytes;
     }
 
+    /** The free space beyond the reserve. */
+    long roomBytes() {
+        return Math.max(0, usable() - reserveBytes);
+    }
+
     /** Whether a group that stopped for want of space can work again; deletes at least. */
     boolean hasRoom() {
         return usable() >= reserveBytes / LAST_PART;

@@ -12,11 +12,18 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.cluster.ClusterQuery.GetClusterMap;
 import io.coffer.common.metadata.cluster.NodeCommand.SetGroup;
+import io.coffer.common.metadata.cluster.NodeCommand.SetNodeDraining;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
+import io.coffer.common.suite.Suite;
+import io.coffer.common.time.Ticker;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +50,9 @@ final class MetaClusterTest {
                         .until(() -> client.watch().current().nodes().size() == 5);
                 setMembers(client, cluster, 0, 1, 2, 3, 4);
                 cluster.awaitMembers(3, 0, 1, 2, 3, 4);
+                for (int leaving : List.of(0, 1)) {
+                    MetaCluster.tell(client, GroupId.SYSTEM, new SetNodeDraining(cluster.node(leaving), true));
+                }
                 setMembers(client, cluster, 2, 3, 4);
                 cluster.awaitMembers(3, 2, 3, 4);
                 // Who was let go has nothing left.
@@ -61,6 +71,83 @@ final class MetaClusterTest {
                 await().atMost(Servers.PATIENCE).until(() -> cluster.leader(GroupId.SYSTEM) == 2);
             }
         }
+    }
+
+    @Test
+    @Tag(Suite.CLUSTER)
+    void groupsSpreadOverSevenServersAndLeaveADrainedOneUnderWrites() throws Exception {
+        try (MetaCluster cluster = new MetaCluster(directory, 3)) {
+            for (int i = 0; i < 3; i++) {
+                cluster.start(i);
+            }
+            cluster.awaitMembers(4, 0, 1, 2);
+            AtomicBoolean writing = new AtomicBoolean(true);
+            int written;
+            try (RemoteMetadataClient client = cluster.client()) {
+                for (int i = 0; i < 3; i++) {
+                    MetaCluster.tell(client, groupOf(i), Servers.openPartitionCommand(groupOf(i)));
+                }
+                FutureTask<Integer> writer = new FutureTask<>(() -> write(client, writing));
+                Thread.startVirtualThread(writer);
+                try {
+                    for (int i = 3; i < 7; i++) {
+                        cluster.start(i);
+                    }
+                    awaitSpread(cluster, client, 1, 2, 0, 1, 2, 3, 4, 5, 6);
+                    MetaCluster.tell(client, GroupId.SYSTEM, new SetNodeDraining(cluster.node(0), true));
+                    awaitSpread(cluster, client, 0, 0, 0);
+                    awaitSpread(cluster, client, 1, 3, 1, 2, 3, 4, 5, 6);
+                } finally {
+                    writing.set(false);
+                }
+                written = writer.get();
+                assertThat(client.watch().current().groups().values())
+                        .allMatch(group ->
+                                group.members().size() == 3 && group.load().bytes() > 0);
+            }
+            await().atMost(Servers.PATIENCE)
+                    .untilAsserted(() ->
+                            assertThat(cluster.directory(0).resolve("raft")).isEmptyDirectory());
+            // The empty server still takes backups, and leads a new client to the groups.
+            cluster.server(0).takeImages().close();
+            try (RemoteMetadataClient client = new RemoteMetadataClient(
+                    MetaCluster.PLAIN,
+                    cluster.seeds().subList(0, 1),
+                    RemoteMetadataClient.Settings.DEFAULT,
+                    Ticker.SYSTEM)) {
+                assertThat(written).isPositive();
+                for (int i = 0; i < written; i++) {
+                    assertThat(MetaCluster.ask(client, groupOf(i), Servers.get("key-" + i))
+                                    .version()
+                                    .etag())
+                            .isEqualTo("etag-" + i);
+                }
+            }
+        }
+    }
+
+    private static GroupId groupOf(int key) {
+        return new GroupId(1 + key % 3);
+    }
+
+    private static int write(RemoteMetadataClient client, AtomicBoolean writing) throws Exception {
+        int written = 0;
+        for (; writing.get(); written++) {
+            MetaCluster.tell(client, groupOf(written), put("key-" + written, "etag-" + written, WriteCondition.NONE));
+            Thread.sleep(10);
+        }
+        return written;
+    }
+
+    /** Waits until no member moves, and the numbers of groups on some servers are within a range. */
+    private static void awaitSpread(
+            MetaCluster cluster, RemoteMetadataClient client, int least, int most, int... servers) {
+        await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
+            assertThat(client.watch().current().groups().values()).allMatch(group -> group.move() == null);
+            for (int server : servers) {
+                assertThat(cluster.server(server).members()).hasSizeBetween(least, most);
+            }
+        });
     }
 
     private static void setMembers(RemoteMetadataClient client, MetaCluster cluster, int... numbers) throws Exception {

@@ -93,7 +93,11 @@ final class Servers {
     }
 
     static OpenPartition openPartitionCommand() {
-        return new OpenPartition(BUCKET, new Partition(PARTITION, "", "", GROUP, 1));
+        return openPartitionCommand(GROUP);
+    }
+
+    static OpenPartition openPartitionCommand(GroupId group) {
+        return new OpenPartition(BUCKET, new Partition(PARTITION, "", "", group, 1));
     }
 
     static PutObject put(String key, String etag, WriteCondition condition) {

@@ -54,6 +54,10 @@ public final class ClusterMetrics {
                         .flatMap(Volume::usedDisks)
                         .filter(map::isDraining)
                         .count());
+        map.groups()
+                .values()
+                .forEach(group -> group(
+                        group, now.labelled("group", Integer.toString(group.id().value()))));
         // Every role and state is listed, so that a count can fall to 0.
         for (Node.Role role : Node.Role.values()) {
             for (Node.State state : Node.State.values()) {
@@ -64,6 +68,21 @@ public final class ClusterMetrics {
                         .gauge("coffer.nodes", "Nodes by role and state: up, down or lost", () -> count);
             }
         }
+    }
+
+    private static void group(MetadataGroup group, MetricSet now) {
+        now.gauge(
+                "coffer.group.size.bytes",
+                "The approximate size of one member of a metadata group",
+                group.load()::bytes);
+        now.gauge(
+                "coffer.group.requests.per.second",
+                "The commands and queries of a metadata group, averaged over about a day",
+                group.load()::requestsPerSecond);
+        now.gauge(
+                "coffer.group.moving",
+                "1 while a member of a metadata group moves, else 0",
+                () -> group.move() == null ? 0 : 1);
     }
 
     public static void backlog(ClusterMap map, long nowMillis, MetricSet now) {

@@ -59,21 +59,44 @@ public final class GroupSites {
         Map<String, Integer> lack = shares(members.size());
         members.forEach(node -> lack.merge(site(node), -1, Integer::sum));
         // The first member is the preferred leader, and moves last.
-        Optional<Node> leaving = members.reversed().stream()
+        List<Node> leaving = members.reversed().stream()
                 .filter(node -> lack.getOrDefault(site(node), 0) < 0)
-                .findFirst();
-        Optional<Node> joining = metaservers.stream()
+                .toList();
+        List<Node> joining = metaservers.stream()
                 .filter(node -> node.state() == Node.State.UP
                         && !node.peerAddress().isEmpty()
                         && lack.getOrDefault(site(node), 0) > 0)
                 .filter(node ->
                         members.stream().noneMatch(member -> host(member).equals(host(node))))
-                .min(FailureDomains.farthestFrom(members)
+                .sorted(FailureDomains.farthestFrom(members)
                         .thenComparingLong(this::memberships)
-                        .thenComparing(node -> node.id().value()));
-        return leaving.flatMap(old ->
-                joining.map(next -> Stream.concat(members.stream().filter(node -> !node.equals(old)), Stream.of(next))
-                        .toList()));
+                        .thenComparing(node -> node.id().value()))
+                .toList();
+        return leaving.stream()
+                .flatMap(old -> joining.stream()
+                        .map(next -> Stream.concat(members.stream().filter(node -> !node.equals(old)), Stream.of(next))
+                                .toList()))
+                .filter(after -> keepsTolerance(members, after))
+                .findFirst();
+    }
+
+    /** Only tolerating the loss of another site is worth tolerating fewer losses of racks or hosts. */
+    private static boolean keepsTolerance(List<Node> before, List<Node> after) {
+        return tolerance(after, FailureDomain.SITE) > tolerance(before, FailureDomain.SITE)
+                || GroupMoves.LEVELS.stream().allMatch(level -> tolerance(after, level) >= tolerance(before, level));
+    }
+
+    /** The number of failure domains that may fail, whichever they are, while the members keep a majority. */
+    private static int tolerance(List<Node> members, FailureDomain level) {
+        Map<String, Long> counts = members.stream()
+                .collect(Collectors.groupingBy(node -> FailureDomains.name(level, node), Collectors.counting()));
+        long spare = (members.size() - 1L) / 2;
+        int domains = 0;
+        for (long count : counts.values().stream().sorted().toList().reversed()) {
+            spare -= count;
+            domains += spare >= 0 ? 1 : 0;
+        }
+        return domains;
     }
 
     private Map<String, Integer> shares(int members) {

@@ -174,16 +174,19 @@ public final class MetaserverProcess implements RoleProcess {
     private void requireStillMember(JoinedNode node, MetaServer meta) throws StartException {
         NodeId self = node.identity().node();
         ClusterMap stored = meta.storedMap().orElse(ClusterMap.EMPTY);
-        if (!stored.nodes().containsKey(self)) {
+        boolean isOnMap = stored.nodes().containsKey(self);
+        if (!isOnMap && meta.members().isEmpty()) {
             return;
         }
+        // A server outside the system group has no map to compare, so only a refusal counts.
+        long revision = isOnMap ? stored.revision() : Long.MAX_VALUE;
         Metaservers known = new Metaservers(config.node().metaservers());
         known.follow(() -> stored);
         List<CompletableFuture<Boolean>> answers = known.all().stream()
                 .map(HostPort::toString)
                 .filter(other -> !other.equals(reachedAt))
                 .map(other -> CompletableFuture.supplyAsync(
-                        () -> MetaserverProbe.excludes(node.connector(), other, self, stored.revision()),
+                        () -> MetaserverProbe.excludes(node.connector(), other, self, revision),
                         Thread::startVirtualThread))
                 .toList();
         if (answers.stream().anyMatch(CompletableFuture::join)) {
@@ -206,6 +209,11 @@ public final class MetaserverProcess implements RoleProcess {
         Optional<String> known = meta.storedMap()
                 .map(map -> map.nodes().get(self))
                 .map(Node::peerAddress)
+                .or(() -> meta.members().stream()
+                        .flatMap(member -> member.members().stream())
+                        .filter(peer -> peer.node().equals(self))
+                        .map(Peer::address)
+                        .findFirst())
                 .filter(address -> !address.equals(raft));
         if (known.isPresent()
                 && meta.members().stream().anyMatch(member -> member.members().size() > 1)) {

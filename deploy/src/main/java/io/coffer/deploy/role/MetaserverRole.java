@@ -71,6 +71,9 @@ public final class MetaserverRole {
     /** The reason why the metadata groups cannot serve now; empty if they can. It does not wait for any disk. */
     public static Optional<String> notReady(MetaServer meta) {
         for (MetaServer.GroupStatus group : meta.status()) {
+            if (group.outsider()) {
+                continue;
+            }
             String name = "metadata group " + group.group().value();
             if (group.failure().isPresent()) {
                 return Optional.of(name + " has stopped");

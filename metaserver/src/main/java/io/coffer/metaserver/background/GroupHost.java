@@ -15,8 +15,9 @@ public interface GroupHost {
      *
      * @param members what it hosts
      * @param tight whether it has so little room that it refuses what adds something to a group that it leads
+     * @param roomBytes its free space beyond the reserve
      */
-    record Status(List<MemberStatus> members, boolean tight) {
+    record Status(List<MemberStatus> members, boolean tight, long roomBytes) {
         public Status {
             members = List.copyOf(members);
         }
@@ -31,7 +32,7 @@ public interface GroupHost {
      */
     void host(GroupId group, boolean found) throws MetadataUnavailableException, InterruptedException;
 
-    /** Ends a member of a group and deletes what it stored. */
+    /** Ends a member of a group and deletes its files. It refuses while the member is intact, votes and has a leader. */
     void drop(GroupId group) throws MetadataUnavailableException, InterruptedException;
 
     /** Gives a group that it leads other members; waits until the new ones have caught up, or as long as it likes to. */

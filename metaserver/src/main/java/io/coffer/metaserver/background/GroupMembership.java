@@ -1,6 +1,8 @@
 package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.GroupLoad;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
@@ -10,6 +12,7 @@ import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.NodeCommand.SetGroup;
 import io.coffer.common.metadata.cluster.NodeCommand.SetGroupBehind;
+import io.coffer.common.metadata.cluster.NodeCommand.SetGroupLoad;
 import io.coffer.metaserver.consensus.MemberStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,6 +52,11 @@ final class GroupMembership implements Step {
     private final Executor movers;
     private final Duration patience;
     private final Map<GroupId, Moves> moves = new HashMap<>();
+    private final GroupLoads loads = new GroupLoads();
+    private HostedGroups lastLook = new HostedGroups(ClusterMap.EMPTY, Map.of());
+
+    /** Whether the cluster version has moves and loads. Until then, no metaserver counts as having room for a move. */
+    private boolean storesMoves;
 
     /** The members that each group's leader reported as behind in the last run. A second report in a row is committed to the map. */
     private Map<GroupId, Set<NodeId>> behind = Map.of();
@@ -113,28 +121,38 @@ final class GroupMembership implements Step {
     @Override
     public Progress run() throws MetadataUnavailableException, RefusedException, InterruptedException {
         if (!groups.leads(GroupId.SYSTEM)) {
+            loads.forget();
             return Progress.DONE;
         }
+        // This comes before the map and the poll, which must show the effect of each group's last move.
+        List<GroupId> busy = moves.entrySet().stream()
+                .filter(entry -> entry.getValue().areUnderWay())
+                .map(Map.Entry::getKey)
+                .toList();
         ClusterMap map = calls.map();
-        Optional<MetadataGroup> intent = plans.apply(map).next();
+        storesMoves = storesMoves || calls.hasReached(KnownVersions.DISK_FAULTS);
+        Optional<MetadataGroup> intent = plans.apply(map).next(storesMoves ? lastLook::room : _ -> 0);
         if (intent.isPresent()) {
             LOG.info(
                     "metadata group {} gets members {}",
                     intent.get().id().value(),
-                    intent.get().members());
+                    intent.get().afterMove().members());
             intend(map, intent.get());
             map = calls.map();
         }
-        // This comes before the poll, which must show the effect of each group's last move.
         List<MetadataGroup> idle = map.groups().values().stream()
-                .filter(group -> !movesOf(group).areUnderWay())
+                .filter(group -> !busy.contains(group.id()))
                 .toList();
         HostedGroups look = look(map);
+        lastLook = look;
         List<CompletableFuture<Boolean>> begun = new ArrayList<>();
         for (MetadataGroup group : idle) {
             begun.add(movesOf(group).next(group, look));
         }
         note(look);
+        if (storesMoves) {
+            noteLoads(look);
+        }
         return anyMoved(begun) || intent.isPresent() ? Progress.MORE : Progress.DONE;
     }
 
@@ -196,6 +214,17 @@ final class GroupMembership implements Step {
             Thread.currentThread().interrupt();
         }
         return Optional.empty();
+    }
+
+    private void noteLoads(HostedGroups look)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        for (MetadataGroup group : look.map().groups().values()) {
+            Optional<GroupLoad> load =
+                    look.leader(group.id()).flatMap(leader -> loads.observe(group.load(), leader, calls.now()));
+            if (load.isPresent()) {
+                calls.tell(GroupId.SYSTEM, new SetGroupLoad(group.id(), load.get()));
+            }
+        }
     }
 
     /** Records in the map which members are behind: a lag once it persists, and its end at once. */

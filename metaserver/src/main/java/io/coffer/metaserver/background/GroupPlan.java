@@ -2,7 +2,7 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.FailureDomains;
-import io.coffer.common.cluster.GroupSites;
+import io.coffer.common.cluster.GroupMoves;
 import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Plans the placement of metadata groups on metaservers: a pure function of the cluster map. As metaservers are added, every group grows to
- * its {@link GroupSize} over as many failure domains as possible, members move until each site has its share ({@link GroupSites}), and leadership is balanced among the members. Absent members stay, because
+ * its {@link GroupSize} over as many failure domains as possible, members move ({@link GroupMoves}), and leadership is balanced among the members. Absent members stay, because
  * only an operator decides to replace one.
  */
 final class GroupPlan {
@@ -34,8 +34,12 @@ final class GroupPlan {
         this.bucketGroups = bucketGroups;
     }
 
-    /** Returns the next change of a group's intended members; empty if none is needed or no metaserver is available for it. */
-    Optional<MetadataGroup> next() {
+    /**
+     * Returns the next change of a group; empty if none is needed or no metaserver is available for it.
+     *
+     * @param room the free bytes of a metaserver
+     */
+    Optional<MetadataGroup> next(ToLongFunction<NodeId> room) {
         for (MetadataGroup group : groups()) {
             Optional<NodeId> more = newMember(group);
             if (more.isPresent()) {
@@ -50,26 +54,7 @@ final class GroupPlan {
                 return least(node -> true, this::firsts).map(node -> new MetadataGroup(group, List.of(node), true));
             }
         }
-        return acrossSites().or(this::spread);
-    }
-
-    /** The group takes the new member in before it lets the old one go. */
-    private Optional<MetadataGroup> acrossSites() {
-        GroupSites sites = new GroupSites(map);
-        for (MetadataGroup group : groups()) {
-            List<Node> members = nodes(group);
-            if (!group.founding()
-                    && group.behind().isEmpty()
-                    && members.size() == group.members().size()
-                    && members.size() >= GroupSize.FOR_ONE_LOSS) {
-                Optional<List<Node>> moved = sites.move(members);
-                if (moved.isPresent()) {
-                    return Optional.of(new MetadataGroup(
-                            group.id(), moved.get().stream().map(Node::id).toList()));
-                }
-            }
-        }
-        return Optional.empty();
+        return new GroupMoves(map, room).next().or(this::spread);
     }
 
     private List<Node> nodes(MetadataGroup group) {
@@ -85,6 +70,7 @@ final class GroupPlan {
                 available().filter(node -> !group.members().contains(node.id())).toList();
         int members = group.members().size();
         if (group.founding()
+                || group.move() != null
                 || members >= size
                 || members >= GroupSize.FOR_ONE_LOSS && members + others.size() < size) {
             return Optional.empty();
@@ -101,7 +87,7 @@ final class GroupPlan {
      * leader moves last, because it runs this plan and holds the heartbeats of all nodes.
      */
     private Optional<MetadataGroup> spread() {
-        if (groups().stream().anyMatch(MetadataGroup::founding)) {
+        if (groups().stream().anyMatch(group -> group.founding() || group.move() != null)) {
             return Optional.empty();
         }
         for (MetadataGroup group : groups().reversed()) {
@@ -125,11 +111,7 @@ final class GroupPlan {
     }
 
     private Stream<Node> available() {
-        return map.nodes().values().stream()
-                .filter(node -> node.role() == Node.Role.METASERVER
-                        && node.state() == Node.State.UP
-                        && !node.draining()
-                        && !node.peerAddress().isEmpty());
+        return map.nodes().values().stream().filter(GroupMoves::takesMembers);
     }
 
     private Optional<NodeId> least(Predicate<Node> eligible, ToLongFunction<NodeId> load) {

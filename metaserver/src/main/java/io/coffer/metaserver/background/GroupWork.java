@@ -1,5 +1,6 @@
 package io.coffer.metaserver.background;
 
+import io.coffer.common.cluster.GroupMoves;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
@@ -18,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Works towards the members that the cluster map intends for one metadata group: founds it, takes one member in or out at a time, a new one
- * before an old one goes, and moves the leader to where it should be. Used by one thread at a time.
+ * before an old one goes, carries out its move, and moves the leader to where it should be. Every step follows from the map and the group's
+ * log, so any other server can continue the work. Used by one thread at a time.
  */
 final class GroupWork {
     private static final Logger LOG = LoggerFactory.getLogger(GroupWork.class);
@@ -62,9 +64,28 @@ final class GroupWork {
             return true;
         }
         List<NodeId> current = leader.get().nodes();
+        MetadataGroup.Move move = group.move();
+        if (move != null) {
+            if (current.contains(move.to()) && !current.contains(move.from())) {
+                return look.isConfirmed(leader.get()) && endMove(group, group.afterMove());
+            }
+            if (!GroupMoves.isSafe(look.map(), group, move) || look.isTight(move.to())) {
+                return endMove(group, group.withMove(null));
+            }
+            // Otherwise the other members are repaired first.
+            if (!current.contains(move.to())
+                    && group.membersExcept(move.from()).stream()
+                            .allMatch(member -> current.contains(member)
+                                    && !look.lacks(member, group.id())
+                                    && !look.isDamaged(member, group.id()))) {
+                return replace(group, look, leader.get(), move);
+            }
+        }
         for (NodeId wanted : group.members()) {
             if (!current.contains(wanted)) {
-                return look.isThere(wanted) && takeIn(group, look, leader.get(), wanted);
+                return look.isThere(wanted)
+                        && takeIn(
+                                group, look, leader.get(), wanted, leader.get().members());
             }
             if (look.lacks(wanted, group.id())) {
                 return giveUp(group, look, leader.get(), wanted, wasLost);
@@ -82,7 +103,7 @@ final class GroupWork {
                 return letGo(group, look, leader.get(), node);
             }
         }
-        return cleanUp(group, look) || lead(group, look, leader.get(), wasMisled);
+        return look.isConfirmed(leader.get()) && cleanUp(group, look) || lead(group, look, leader.get(), wasMisled);
     }
 
     private boolean found(MetadataGroup group, HostedGroups look, Optional<MemberStatus> leader)
@@ -99,7 +120,33 @@ final class GroupWork {
         return true;
     }
 
-    private boolean takeIn(MetadataGroup group, HostedGroups look, MemberStatus leader, NodeId node)
+    /**
+     * Exchanges the two in one change of the configuration, which Raft begins when the new member has caught up. With two changes, a failure
+     * domain could have half of the votes in between.
+     */
+    private boolean replace(MetadataGroup group, HostedGroups look, MemberStatus leader, MetadataGroup.Move move)
+            throws MetadataUnavailableException, InterruptedException {
+        if (!look.isThere(move.to())
+                || isCurrent(look, leader, move.from()) && !leader.lagging().isEmpty()) {
+            return false;
+        }
+        if (leader.leader().orElseThrow().equals(move.from())) {
+            return handOver(group.afterMove(), look, leader);
+        }
+        return takeIn(group, look, leader, move.to(), peersExcept(leader, move.from()));
+    }
+
+    private boolean endMove(MetadataGroup group, MetadataGroup result)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        calls.tell(GroupId.SYSTEM, new SetGroup(result, group.members()));
+        LOG.info(
+                "metadata group {} has ended its move with members {}",
+                group.id().value(),
+                result.members());
+        return true;
+    }
+
+    private boolean takeIn(MetadataGroup group, HostedGroups look, MemberStatus leader, NodeId node, List<Peer> staying)
             throws MetadataUnavailableException, InterruptedException {
         if (look.isDamaged(node, group.id())) {
             if (look.isDamaged(leader.leader().orElseThrow(), group.id())) {
@@ -110,7 +157,7 @@ final class GroupWork {
         }
         LOG.info("metadata group {} takes {} in", group.id().value(), node);
         host(look, node).host(group.id(), false);
-        List<Peer> members = new ArrayList<>(leader.members());
+        List<Peer> members = new ArrayList<>(staying);
         members.add(new Peer(node, require(look, node).peerAddress()));
         host(look, leader.leader().orElseThrow()).setMembers(group.id(), members);
         return true;
@@ -137,13 +184,14 @@ final class GroupWork {
             return handOver(group, look, leader);
         }
         LOG.info("metadata group {} lets {} go", group.id().value(), node);
-        host(look, leading)
-                .setMembers(
-                        group.id(),
-                        leader.members().stream()
-                                .filter(peer -> !peer.node().equals(node))
-                                .toList());
+        host(look, leading).setMembers(group.id(), peersExcept(leader, node));
         return true;
+    }
+
+    private static List<Peer> peersExcept(MemberStatus leader, NodeId node) {
+        return leader.members().stream()
+                .filter(peer -> !peer.node().equals(node))
+                .toList();
     }
 
     /** Moves the leadership to an intact member that is up to date; false if there is none. */
@@ -178,7 +226,7 @@ final class GroupWork {
         for (Map.Entry<NodeId, GroupHost.Status> server : look.hosted().entrySet()) {
             boolean hosts = server.getValue().members().stream()
                     .anyMatch(status -> status.group().equals(group.id()));
-            if (hosts && !group.members().contains(server.getKey())) {
+            if (hosts && !group.uses(server.getKey())) {
                 LOG.info(
                         "metaserver {} drops what it has of metadata group {}",
                         server.getKey(),

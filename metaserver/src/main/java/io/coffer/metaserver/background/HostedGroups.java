@@ -5,7 +5,9 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.metaserver.consensus.MemberStatus;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** What the metaservers host that answer. */
 record HostedGroups(ClusterMap map, Map<NodeId, GroupHost.Status> hosted) {
@@ -14,6 +16,27 @@ record HostedGroups(ClusterMap map, Map<NodeId, GroupHost.Status> hosted) {
                 .flatMap(status -> status.members().stream())
                 .filter(status -> status.group().equals(group) && status.leads())
                 .findFirst();
+    }
+
+    /** Whether a majority of intact members has the leader's configuration, so that no election can bring an earlier one back. */
+    boolean isConfirmed(MemberStatus leader) {
+        Set<NodeId> members = Set.copyOf(leader.nodes());
+        long agreeing = members.stream()
+                .map(hosted::get)
+                .filter(Objects::nonNull)
+                .flatMap(server -> server.members().stream())
+                .filter(status -> status.group().equals(leader.group())
+                        && status.stable()
+                        && !status.damaged()
+                        && Set.copyOf(status.nodes()).equals(members))
+                .count();
+        return agreeing > members.size() / 2;
+    }
+
+    /** The free bytes of a metaserver; 0 if it does not answer. */
+    long room(NodeId node) {
+        GroupHost.Status there = hosted.get(node);
+        return there == null ? 0 : there.roomBytes();
     }
 
     boolean isThere(NodeId node) {

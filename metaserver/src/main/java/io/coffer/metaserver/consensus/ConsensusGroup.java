@@ -14,6 +14,7 @@ import io.coffer.metaserver.command.Proposer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 import org.apache.ratis.client.impl.OrderedAsync;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
@@ -70,6 +72,7 @@ public final class ConsensusGroup implements Proposer {
     private final long kept;
     private final GroupCopies copies;
     private final LogWatch logWatch;
+    private final LongAdder received = new LongAdder();
     private final ReadBarrier barrier = new ReadBarrier(this::checkLeadership);
 
     /** Counts the unfinished membership changes requested here. Ratis reports one only after the new members have caught up. */
@@ -294,6 +297,7 @@ public final class ConsensusGroup implements Proposer {
 
     /** Answers on the caller's thread from what is applied here. Call it when {@link #readable} has completed. */
     public <R extends Reply> R answer(Query<R> query) throws RefusedException, MetadataUnavailableException {
+        countRequest();
         return machine.answer(query);
     }
 
@@ -311,7 +315,11 @@ public final class ConsensusGroup implements Proposer {
 
     /** The same as {@link #answer}, without waiting for a disk; empty if that can't be. */
     public <R extends Reply> Optional<R> fromMemory(Query<R> query) throws RefusedException {
-        return machine.answerFromMemory(query);
+        Optional<R> reply = machine.answerFromMemory(query);
+        if (reply.isPresent()) {
+            countRequest();
+        }
+        return reply;
     }
 
     private RaftClientRequest request(Message message, RaftClientRequest.Type type) {
@@ -386,7 +394,22 @@ public final class ConsensusGroup implements Proposer {
                 appliedIndex(),
                 configuration.getPreviousPeers().isEmpty() && changes.get() == 0,
                 lagging(members),
-                damage().isPresent());
+                damage().isPresent(),
+                machine.stateBytes(),
+                received.sum());
+    }
+
+    /** Counts a command or a query towards the group's load. */
+    public void countRequest() {
+        received.increment();
+    }
+
+    /** Whether this server has not joined the group yet, or has left it. */
+    public boolean isOutsider() {
+        Collection<RaftPeer> peers = division.getRaftConf().getCurrentPeers();
+        return peers.isEmpty()
+                ? failure().isEmpty()
+                : peers.stream().noneMatch(peer -> peer.getId().equals(self));
     }
 
     /** How it is, in figures. */

@@ -152,6 +152,20 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
         }
     }
 
+    /** The size of the state; 0 while it is closed or being replaced. */
+    long stateBytes() {
+        long stamp = guard.tryReadLock();
+        if (stamp == 0) {
+            return 0;
+        }
+        try {
+            ReplicatedState open = state;
+            return open == null ? 0 : open.bytes();
+        } finally {
+            guard.unlockRead(stamp);
+        }
+    }
+
     FileSystem logDirectory() {
         return directory.subdirectory(RaftStorageDirectory.CURRENT_DIR_NAME);
     }

@@ -16,6 +16,8 @@ import java.util.Set;
  * @param stable whether no change of members is under way, as far as it knows
  * @param lagging on the leader: members that can't be reached or lack more than a moment's entries
  * @param damaged whether files of this member were found damaged
+ * @param bytes the size of its rows; 0 if it is unknown
+ * @param requests the commands and queries that it has received since it was opened
  */
 public record MemberStatus(
         GroupId group,
@@ -25,7 +27,9 @@ public record MemberStatus(
         long applied,
         boolean stable,
         Set<NodeId> lagging,
-        boolean damaged) {
+        boolean damaged,
+        long bytes,
+        long requests) {
     public MemberStatus {
         members = List.copyOf(members);
         lagging = Set.copyOf(lagging);

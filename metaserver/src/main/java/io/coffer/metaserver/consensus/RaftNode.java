@@ -232,6 +232,11 @@ public final class RaftNode implements Closeable {
             remove(spec.group());
         }
         ConsensusGroup open = groups.get(spec.group());
+        if (open != null && spec.peers().isEmpty() && open.failure().isPresent()) {
+            // Raft closes a member that has left its group, and a closed one cannot join again.
+            remove(spec.group());
+            open = null;
+        }
         if (open != null && !spec.peers().isEmpty()) {
             MemberStatus status = open.status();
             if (status.members().isEmpty() && status.applied() < 0) {

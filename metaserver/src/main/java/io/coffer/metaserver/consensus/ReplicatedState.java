@@ -59,6 +59,11 @@ public interface ReplicatedState extends Closeable {
     /** The same without waiting for a disk; empty if that can't be. */
     <R extends Reply> Optional<R> answerFromMemory(Query<R> query) throws RefusedException;
 
+    /** Its approximate size, without a read of the disk; 0 if it is unknown. */
+    default long bytes() {
+        return 0;
+    }
+
     /** About how many bytes {@link #checkpoint} would write. */
     long unflushedBytes() throws IOException;
 

@@ -280,6 +280,11 @@ public final class GroupMachine implements AutoCloseable {
         return store.unflushedBytes();
     }
 
+    /** See {@link GroupStore#bytes}. */
+    public long bytes() {
+        return store.bytes();
+    }
+
     /** Makes everything applied before the call durable. */
     public void flush() {
         store.flush();

@@ -204,6 +204,7 @@ public final class CallerRights implements ServerInterceptor {
                     RAISE_GROUP_VERSION,
                     SET_DISK_SLOW,
                     POSTPONE_EXTENTS,
+                    SET_GROUP_LOAD,
                     DELETE_VOLUME -> caller.role() == Node.Role.METASERVER;
             case SET_DOCUMENT -> maySee(caller, command.getSetDocument().getName());
             default -> caller.role() != Node.Role.DATASERVER;

@@ -36,7 +36,8 @@ public final class GroupsRpc extends GroupsGrpc.GroupsImplBase {
     public void status(StatusRequest message, StreamObserver<StatusReply> out) {
         serve(out, () -> {
             GroupHost.Status status = host.status();
-            StatusReply.Builder reply = StatusReply.newBuilder().setTight(status.tight());
+            StatusReply.Builder reply =
+                    StatusReply.newBuilder().setTight(status.tight()).setRoomBytes(status.roomBytes());
             status.members().forEach(member -> reply.addGroups(encode(member)));
             out.onNext(reply.build());
         });
@@ -48,7 +49,9 @@ public final class GroupsRpc extends GroupsGrpc.GroupsImplBase {
                 .setLeads(status.leads())
                 .setApplied(status.applied() + 1)
                 .setStable(status.stable())
-                .setDamaged(status.damaged());
+                .setDamaged(status.damaged())
+                .setBytes(status.bytes())
+                .setRequests(status.requests());
         status.leader().ifPresent(leader -> m.setLeader(IdCodec.encode(leader.value())));
         status.members().forEach(peer -> m.addMembers(encode(peer)));
         status.lagging().forEach(node -> m.addLagging(IdCodec.encode(node.value())));

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.rpc;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.RequestId;
@@ -46,6 +47,7 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
     private final Function<GroupId, Optional<ConsensusGroup>> groups;
     private final Executor queries;
     private final MapFeed feed;
+    private final Supplier<ClusterMap> pushed;
     private final Function<Heartbeat, CompletableFuture<TimeReply>> heartbeats;
     private final MetadataCalls calls = new MetadataCalls();
     private final Set<ExchangeSession> sessions = ConcurrentHashMap.newKeySet();
@@ -55,6 +57,7 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
     /**
      * @param local of the groups of this process
      * @param queries runs what reads a disk
+     * @param pushed the map that this process follows as a client
      * @param heartbeats hears them while this process leads the system group, and answers
      */
     public MetadataRpc(
@@ -62,11 +65,13 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
             Function<GroupId, Optional<ConsensusGroup>> groups,
             Executor queries,
             MapFeed feed,
+            Supplier<ClusterMap> pushed,
             Function<Heartbeat, CompletableFuture<TimeReply>> heartbeats) {
         this.local = local;
         this.groups = groups;
         this.queries = queries;
         this.feed = feed;
+        this.pushed = pushed;
         this.heartbeats = heartbeats;
     }
 
@@ -172,6 +177,7 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
         }
         WatchSession session = new WatchSession(
                 feed,
+                pushed,
                 () -> groups.apply(GroupId.SYSTEM),
                 queries,
                 (ServerCallStreamObserver<MapUpdate>) out,

@@ -40,7 +40,9 @@ public final class RemoteGroupHost implements GroupHost {
     public Status status() throws MetadataUnavailableException {
         StatusReply reply = call(RpcLimits.PEER_CALL, stub -> stub.status(StatusRequest.getDefaultInstance()));
         return new Status(
-                reply.getGroupsList().stream().map(RemoteGroupHost::decode).toList(), reply.getTight());
+                reply.getGroupsList().stream().map(RemoteGroupHost::decode).toList(),
+                reply.getTight(),
+                reply.getRoomBytes());
     }
 
     private static MemberStatus decode(MetadataMessages.GroupStatus m) {
@@ -52,7 +54,9 @@ public final class RemoteGroupHost implements GroupHost {
                 m.getApplied() - 1,
                 m.getStable(),
                 m.getLaggingList().stream().map(IdCodec::node).collect(Collectors.toSet()),
-                m.getDamaged());
+                m.getDamaged(),
+                m.getBytes(),
+                m.getRequests());
     }
 
     @Override

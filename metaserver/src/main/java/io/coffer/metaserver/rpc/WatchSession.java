@@ -26,6 +26,7 @@ import java.util.function.Supplier;
  */
 final class WatchSession implements Runnable {
     private final MapFeed feed;
+    private final Supplier<ClusterMap> pushed;
     private final Supplier<Optional<ConsensusGroup>> systemGroup;
     private final Executor queries;
     private final ServerCallStreamObserver<MapUpdate> out;
@@ -39,11 +40,13 @@ final class WatchSession implements Runnable {
      */
     WatchSession(
             MapFeed feed,
+            Supplier<ClusterMap> pushed,
             Supplier<Optional<ConsensusGroup>> systemGroup,
             Executor queries,
             ServerCallStreamObserver<MapUpdate> out,
             long revision) {
         this.feed = feed;
+        this.pushed = pushed;
         this.systemGroup = systemGroup;
         this.queries = queries;
         this.out = out;
@@ -78,9 +81,9 @@ final class WatchSession implements Runnable {
     private boolean serve() throws InterruptedException {
         while (true) {
             Optional<ConsensusGroup> group =
-                    systemGroup.get().filter(member -> member.leader().isPresent());
+                    systemGroup.get().filter(member -> member.leader().isPresent() && !member.isOutsider());
             if (group.isEmpty()) {
-                return true;
+                return refer();
             }
             MapFeed.Next next = feed.after(sent, RpcLimits.STILL_THERE);
             if (next instanceof MapFeed.Next.End) {
@@ -96,6 +99,12 @@ final class WatchSession implements Runnable {
                 return false;
             }
         }
+    }
+
+    /** A caller without a map may know only this metaserver. The map that was pushed here leads it to the members of the system group. */
+    private boolean refer() throws InterruptedException {
+        ClusterMap map = pushed.get();
+        return sent > 0 || map.revision() == 0 || send(map.revision(), MapUpdates.encode(ClusterMapDelta.full(map)));
     }
 
     private MapUpdate still() {

@@ -298,6 +298,17 @@ public final class GroupStore implements AutoCloseable {
         }
     }
 
+    /** The approximate size of the rows, in files and in memory; 0 if it is unknown. */
+    public long bytes() {
+        try {
+            return db.getAggregatedLongProperty("rocksdb.live-sst-files-size")
+                    + db.getAggregatedLongProperty("rocksdb.live-blob-file-size")
+                    + unflushedBytes();
+        } catch (RocksDBException | StoreException e) {
+            return 0;
+        }
+    }
+
     /**
      * Makes everything committed before the call durable. On a disk without room for {@link #unflushedBytes} it must not be tried:
      * RocksDB then takes no writes for some seconds, even if there is room at once.

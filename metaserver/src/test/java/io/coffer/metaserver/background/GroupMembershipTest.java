@@ -88,8 +88,10 @@ final class GroupMembershipTest {
                     10,
                     true,
                     node.id().equals(leader) ? lagging : Set.of(),
-                    damaged.contains(node.id()));
-            return new Status(List.of(member), tight.contains(node.id()));
+                    damaged.contains(node.id()),
+                    0,
+                    0);
+            return new Status(List.of(member), tight.contains(node.id()), 0);
         }
 
         @Override

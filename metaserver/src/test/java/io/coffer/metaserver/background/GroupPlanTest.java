@@ -36,7 +36,7 @@ final class GroupPlanTest {
 
     private Optional<MetadataGroup> next(int bucketGroups) {
         ClusterMap map = ClusterMap.of(1, nodes, List.of(), List.of(), List.copyOf(groups.values()));
-        return new GroupPlan(map.withPolicies(stored), bucketGroups, List.of(configured)).next();
+        return new GroupPlan(map.withPolicies(stored), bucketGroups, List.of(configured)).next(_ -> Long.MAX_VALUE);
     }
 
     /** Does what is planned until nothing is; a group that is to be founded is founded. */
@@ -44,7 +44,7 @@ final class GroupPlanTest {
         for (Optional<MetadataGroup> plan; (plan = next(bucketGroups)).isPresent(); ) {
             groups.put(
                     plan.get().id(),
-                    new MetadataGroup(plan.get().id(), plan.get().members()));
+                    new MetadataGroup(plan.get().id(), plan.get().afterMove().members()));
         }
     }
 

@@ -94,9 +94,12 @@ final class SlowGroupTest {
                                     10,
                                     true,
                                     Set.of(),
-                                    false))
+                                    false,
+                                    0,
+                                    0))
                             .toList(),
-                    false);
+                    false,
+                    0);
         }
 
         @Override

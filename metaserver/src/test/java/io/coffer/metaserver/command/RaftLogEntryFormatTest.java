@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.cluster.FailureDomain;
+import io.coffer.common.cluster.GroupLoad;
+import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.id.AccountId;
@@ -405,6 +407,19 @@ class RaftLogEntryFormatTest {
     }
 
     @Test
+    void theLoadAndTheMoveOfAGroupHaveTheirBytes() {
+        GroupLoad load = new GroupLoad(2, 3);
+        assertThat(HEX.formatHex(MetadataCodec.encode(new NodeCommand.SetGroupLoad(new GroupId(1), load))
+                        .toByteArray()))
+                .isEqualTo("a21f080801120408021003");
+        NodeId node = new NodeId(new UUID(0, 0));
+        MetadataGroup group = new MetadataGroup(new GroupId(1), List.of())
+                .withMove(new MetadataGroup.Move(node, node))
+                .withLoad(load);
+        assertThat(HEX.formatHex(group.toMessage().toByteArray())).isEqualTo("0801a21f040a001200aa1f0408021003");
+    }
+
+    @Test
     void theDeletionOfVolumesHasItsBytes() {
         Map.of(
                         new VolumeCommand.DeleteVolume(new VolumeId(5), 2),
@@ -468,7 +483,7 @@ class RaftLogEntryFormatTest {
                                 + "101 open_partition, 102 close_partition, 10"
                                 + "3 reopen_partition, 104 put_object, 105 delete_object, 106 delete_objects, 107 create_upload, 108 "
                                 + "put_part, 109 complete_upload, 110 abort_upload, 111 forget_extents, 112 release_parts, 113 apply_settings, 114 change_version, 120 append_object, 121 compose_object, 122 rename_object, 123 purge_partition, 124 renew_seals, 140 raise_group_version, 150 replace_stand_in, 231 fence_volumes, 470 postpone_extents"
-                                + ", 342 replace_runs, 343 queue_revisit, 344 finish_revisit, 360 set_quota, 361 charge_bucket, 362 note_charged, 363 request_grant, 364 set_allowance, 380 record_traffic, 381 record_sizes, 382 expire_usage, 450 set_rates");
+                                + ", 342 replace_runs, 343 queue_revisit, 344 finish_revisit, 360 set_quota, 361 charge_bucket, 362 note_charged, 363 request_grant, 364 set_allowance, 380 record_traffic, 381 record_sizes, 382 expire_usage, 450 set_rates, 500 set_group_load");
     }
 
     @Test

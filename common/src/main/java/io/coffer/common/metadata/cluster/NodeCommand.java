@@ -2,6 +2,7 @@ package io.coffer.common.metadata.cluster;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.GroupLoad;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.codec.IdCodec;
@@ -293,6 +294,18 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
 
         public static SetGroupBehind fromMessage(ClusterMessages.SetGroupBehind m) {
             return new SetGroupBehind(new GroupId(m.getGroup()), Messages.map(m.getBehindList(), IdCodec::node));
+        }
+    }
+
+    /** Records the size and traffic of a metadata group. */
+    record SetGroupLoad(GroupId group, GroupLoad load) implements NodeCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getSetGroupLoadBuilder().setGroup(group.value()).setLoad(load.toMessage());
+        }
+
+        public static SetGroupLoad fromMessage(ClusterMessages.SetGroupLoad m) {
+            return new SetGroupLoad(new GroupId(m.getGroup()), GroupLoad.fromMessage(m.getLoad()));
         }
     }
 }

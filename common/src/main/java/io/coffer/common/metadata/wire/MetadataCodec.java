@@ -158,6 +158,7 @@ public final class MetadataCodec {
             case REASSIGN_DISK -> NodeCommand.ReassignDisk.fromMessage(m.getReassignDisk());
             case REMOVE_DISK -> NodeCommand.RemoveDisk.fromMessage(m.getRemoveDisk());
             case SET_GROUP -> NodeCommand.SetGroup.fromMessage(m.getSetGroup());
+            case SET_GROUP_LOAD -> NodeCommand.SetGroupLoad.fromMessage(m.getSetGroupLoad());
             case SET_GROUP_BEHIND -> NodeCommand.SetGroupBehind.fromMessage(m.getSetGroupBehind());
             case CREATE_POLICY -> ProtectionCommand.CreatePolicy.fromMessage(m.getCreatePolicy());
             case DELETE_POLICY -> ProtectionCommand.DeletePolicy.fromMessage(m.getDeletePolicy());

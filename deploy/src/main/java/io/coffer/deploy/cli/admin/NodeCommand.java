@@ -105,20 +105,39 @@ final class NodeCommand {
             mixinStandardHelpOptions = true,
             synopsisSubcommandLabel = "COMMAND")
     static final class Metaservers extends Noun {
-        @Command(name = "list", description = "List the metadata groups.", mixinStandardHelpOptions = true)
+        @Command(
+                name = "list",
+                description = "List the metadata groups with their members, size, load and moves.",
+                mixinStandardHelpOptions = true)
         int list() throws AdminFailure {
             try (AdminClient client = admin.client()) {
                 JsonNode groups = client.list(Map.of(), "metaservers");
                 if (groups.isEmpty() && !admin.printsJson()) {
                     admin.print("There are no metaservers to list: a store of one process keeps its metadata itself.");
                 } else {
-                    admin.print(groups, List.of("groupId", "kind", "leader", "members", "behind"));
+                    admin.print(
+                            groups,
+                            List.of(
+                                    "groupId",
+                                    "kind",
+                                    "leader",
+                                    "members",
+                                    "behind",
+                                    "sizeBytes",
+                                    "requestsPerSecond",
+                                    "movingFrom",
+                                    "movingTo",
+                                    "draining"));
                 }
             }
             return 0;
         }
 
-        @Command(name = "add", description = "Add a metaserver to every group.", mixinStandardHelpOptions = true)
+        @Command(
+                name = "add",
+                description =
+                        "Put a metaserver into use. Up to five metaservers then have every group; more share the groups.",
+                mixinStandardHelpOptions = true)
         int add(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
                 throws AdminFailure {
             return tell("POST", "metaservers", node);
@@ -126,7 +145,7 @@ final class NodeCommand {
 
         @Command(
                 name = "remove",
-                description = "Remove a metaserver from every group.",
+                description = "Drain a metaserver and remove it from every group.",
                 mixinStandardHelpOptions = true)
         int remove(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
                 throws AdminFailure {

@@ -37,7 +37,7 @@ final class Membership implements AutoCloseable {
                 .asString();
     }
 
-    /** Gives a metaserver a member of every metadata group. */
+    /** Gives a metaserver its share of the metadata groups. */
     void takeIn(ClusterNode metaserver) throws AdminFailure {
         client.tell("POST", "metaservers", metaserver.name());
     }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.GroupLoad;
+import io.coffer.common.cluster.GroupMoves;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
@@ -22,6 +24,7 @@ import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.metaserver.memory.Interceptor;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -296,6 +299,52 @@ final class AdminClusterTest extends AdminFixture {
         FakeExchange answer = run("DELETE", "/v1/metaservers/n5", "");
         refused(answer, 409, "InUse");
         assertThat(answer.text()).contains("only 3 members").contains("add another metaserver first");
+    }
+
+    private void metaservers(int last) {
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        for (int i = 5; i <= last; i++) {
+            group.tell(new NodeCommand.RegisterNode(
+                    new Node(node(i), Node.Role.METASERVER, "n" + i, "s/r/h" + i, "h:1", "h:2", Node.State.UP, false)));
+        }
+    }
+
+    private void assertGroupsHave(int... members) {
+        assertThat(group.map().groups().values())
+                .allSatisfy(each -> assertThat(each.members())
+                        .containsExactlyInAnyOrderElementsOf(Arrays.stream(members)
+                                .mapToObj(number -> node(number))
+                                .toList()));
+    }
+
+    @Test
+    void fiveMetaserversHaveEveryGroupAndASixthReplacesOneByMoves() {
+        cluster(0, Node.State.UP);
+        metaservers(9);
+        run("POST", "/v1/metaservers/n9", "");
+        assertGroupsHave(5, 6, 7, 8, 9);
+        behind();
+        metaservers(10);
+        run("POST", "/v1/metaservers/n10", "");
+        run("DELETE", "/v1/metaservers/n5", "");
+        assertGroupsHave(5, 6, 7, 8, 9);
+
+        group.tell(new NodeCommand.SetGroupLoad(GroupId.SYSTEM, new GroupLoad(700, 8)));
+        group.tell(new NodeCommand.SetGroup(
+                new GroupMoves(group.map(), _ -> Long.MAX_VALUE).next().orElseThrow()));
+        assertThat(ok("GET", "/v1/metaservers", "").toString()).contains("""
+    "sizeBytes":700,"requestsPerSecond":8,"movingFrom":"n5","movingTo":"n10","draining":["n5"]""");
+        assertThat(redundancy()).isEqualTo("WHOLE");
+        refused(run("DELETE", "/v1/nodes/n10", ""), 409, "InUse");
+    }
+
+    @Test
+    void aMetaserverThatIsDownIsReplacedAtOnceWhenItIsRemoved() {
+        cluster(0, Node.State.UP);
+        metaservers(8);
+        group.tell(new NodeCommand.SetNodeState(node(5), Node.State.DOWN));
+        run("DELETE", "/v1/metaservers/n5", "");
+        assertGroupsHave(6, 7, 8);
     }
 
     private void behind(NodeId... nodes) {

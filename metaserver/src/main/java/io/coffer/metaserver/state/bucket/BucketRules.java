@@ -43,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  * either to one bucket of the cluster or to at most one bucket in each tenant, never to both, so no bucket can hide another.
  */
 public final class BucketRules {
+    /** Groups count as equally full if their sizes differ by no more than this, or than a tenth. */
+    private static final long SIMILAR_GROUP_BYTES = 256L << 20;
+
     private BucketRules() {}
 
     public static Reply apply(Transaction tx, Stamp stamp, BucketCommand<?> command) throws RefusedException {
@@ -154,10 +157,24 @@ public final class BucketRules {
         return new BucketReply(changed);
     }
 
-    /** Buckets take the groups by turns. */
+    /**
+     * Chooses the emptiest group. Groups of about its size take turns, because a new bucket adds nothing to the size yet. No sizes are recorded
+     * before cluster version 6, so all groups take turns then.
+     */
     private static GroupId groupOf(Transaction tx, BucketId bucket) {
-        List<GroupId> groups = groups(tx);
-        return groups.get((int) Long.remainderUnsigned(bucket.value(), groups.size()));
+        List<MetadataGroup> all = tx.all(ClusterRows.GROUPS, Keys.letter('g')).stream()
+                .filter(group -> !group.id().isSystem())
+                .toList();
+        long least = all.stream().mapToLong(group -> group.load().bytes()).min().orElse(0);
+        long margin = Math.max(SIMILAR_GROUP_BYTES, least / 10);
+        List<GroupId> groups = all.stream()
+                .filter(group -> group.load().bytes() - least <= margin)
+                .map(MetadataGroup::id)
+                .sorted()
+                .toList();
+        return groups.isEmpty()
+                ? GroupId.ONLY_BUCKETS
+                : groups.get((int) Long.remainderUnsigned(bucket.value(), groups.size()));
     }
 
     static List<GroupId> groups(Transaction tx) {

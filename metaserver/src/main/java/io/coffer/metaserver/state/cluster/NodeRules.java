@@ -7,6 +7,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RemovedNode;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -57,6 +58,7 @@ public final class NodeRules {
             case NodeCommand.ReassignDisk c -> AdoptionRules.reassign(tx, c);
             case NodeCommand.SetGroup c -> setGroup(tx, c);
             case NodeCommand.SetGroupBehind c -> setGroupBehind(tx, c);
+            case NodeCommand.SetGroupLoad c -> setGroupLoad(tx, c);
         };
     }
 
@@ -123,7 +125,7 @@ public final class NodeRules {
         require(tx, c.node());
         requireUnused(tx, location -> location.node().equals(c.node()));
         for (MetadataGroup group : tx.all(ClusterRows.GROUPS, Keys.letter('g'))) {
-            if (group.members().contains(c.node())) {
+            if (group.uses(c.node())) {
                 throw new RefusedException(
                         Refusal.NODE_IN_USE, "metadata group " + group.id().value());
             }
@@ -231,29 +233,49 @@ public final class NodeRules {
                         != group.members().size()) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "a group needs different members");
         }
+        MetadataGroup.Move move = group.move();
+        if (move != null
+                && (!group.members().contains(move.from())
+                        || group.members().contains(move.to())
+                        || require(tx, move.to()).role() != Node.Role.METASERVER)) {
+            throw new RefusedException(
+                    Refusal.INVALID_ARGUMENT, "a move must lead from a member to another metaserver");
+        }
         MetadataGroup before = tx.get(ClusterRows.GROUPS, ClusterRows.group(group.id()));
         if (!c.expected().isEmpty() && (before == null || !before.members().equals(c.expected()))) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "the group's members have changed meanwhile");
         }
-        put(tx, before == null ? group : group.withBehind(behind(before, group)));
+        put(tx, before == null ? group : group.withBehind(behind(before, group)).withLoad(before.load()));
         return Reply.DONE;
     }
 
+    /** New members are behind, except for the target of a completed move. */
     private static List<NodeId> behind(MetadataGroup before, MetadataGroup after) {
+        List<NodeId> joined = after.members().equals(before.afterMove().members()) ? after.members() : before.members();
         return after.members().stream()
-                .filter(member ->
-                        !before.members().contains(member) || before.behind().contains(member))
+                .filter(member -> !joined.contains(member) || before.behind().contains(member))
                 .toList();
     }
 
     static Reply setGroupBehind(Transaction tx, SetGroupBehind c) throws RefusedException {
-        MetadataGroup group = tx.get(ClusterRows.GROUPS, ClusterRows.group(c.group()));
-        if (group == null) {
-            throw new RefusedException(
-                    Refusal.INVALID_ARGUMENT, "there is no group " + c.group().value());
-        }
-        put(tx, group.withBehind(c.behind()));
+        put(tx, requireGroup(tx, c.group()).withBehind(c.behind()));
         return Reply.DONE;
+    }
+
+    private static Reply setGroupLoad(Transaction tx, NodeCommand.SetGroupLoad c) throws RefusedException {
+        if (c.load().bytes() < 0 || c.load().requestsPerSecond() < 0) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "the load of a group cannot be negative");
+        }
+        put(tx, requireGroup(tx, c.group()).withLoad(c.load()));
+        return Reply.DONE;
+    }
+
+    private static MetadataGroup requireGroup(Transaction tx, GroupId id) throws RefusedException {
+        MetadataGroup group = tx.get(ClusterRows.GROUPS, ClusterRows.group(id));
+        if (group == null) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "there is no group " + id.value());
+        }
+        return group;
     }
 
     static Disk requireDisk(Transaction tx, DiskId id) throws RefusedException {

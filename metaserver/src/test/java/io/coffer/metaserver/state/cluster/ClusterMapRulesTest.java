@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.GroupLoad;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
@@ -245,7 +246,7 @@ class ClusterMapRulesTest {
     }
 
     @Test
-    void bucketsTakeTheGroupsByTurns() throws RefusedException {
+    void bucketsTakeTheEmptiestGroupsByTurns() throws RefusedException {
         AccountId ann = new AccountId("000000000001");
         group.tell(new AccountCommand.CreateAccount(ann, "c", "ann", "", false));
         group.tell(new RegisterNode(metaserver(1)));
@@ -265,6 +266,18 @@ class ClusterMapRulesTest {
         }
         assertThat(groups.subList(0, 3)).containsExactlyInAnyOrder(1, 2, 3);
         assertThat(groups.subList(3, 6)).isEqualTo(groups.subList(0, 3));
+
+        for (int id = 1; id <= 3; id++) {
+            group.tell(new NodeCommand.SetGroupLoad(new GroupId(id), new GroupLoad((id == 2 ? 1L : 2L) << 30, 0)));
+        }
+        for (String name : List.of("one", "two", "three")) {
+            assertThat(group.tell(new BucketCommand.CreateBucket(name, name, ann, "r", "", Versioning.UNVERSIONED))
+                            .bucket()
+                            .partitions()
+                            .getFirst()
+                            .group())
+                    .isEqualTo(new GroupId(2));
+        }
     }
 
     // Members

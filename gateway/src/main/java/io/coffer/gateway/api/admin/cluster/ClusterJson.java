@@ -79,15 +79,40 @@ final class ClusterJson {
             List<String> members,
 
             @Meaning("Members that are still joining or lag far behind.")
-            List<String> behind) {
+            List<String> behind,
+
+            @Meaning("The approximate size of one member; 0 before cluster version 6.")
+            long sizeBytes,
+
+            @Meaning("Commands and queries, averaged over about a day.")
+            long requestsPerSecond,
+
+            @Meaning("The member that is being replaced; empty if none is.")
+            String movingFrom,
+
+            @Meaning("The metaserver that replaces it.") String movingTo,
+
+            @Meaning(
+                    "Members on draining metaservers. Each stays until it can leave without lowering the group's tolerance.")
+            List<String> draining) {
         static ListedGroup of(ClusterMap map, MetadataGroup group) {
+            MetadataGroup.Move move = group.move();
             List<String> members = names(map, group.members());
             return new ListedGroup(
                     Integer.toString(group.id().value()),
                     group.id().isSystem() ? "system" : "buckets",
                     members.getFirst(),
                     members,
-                    names(map, group.behind()));
+                    names(map, group.behind()),
+                    group.load().bytes(),
+                    group.load().requestsPerSecond(),
+                    move == null ? "" : name(map, move.from()),
+                    move == null ? "" : name(map, move.to()),
+                    group.members().stream()
+                            .map(map.nodes()::get)
+                            .filter(node -> node != null && node.draining())
+                            .map(Node::label)
+                            .toList());
         }
 
         private static List<String> names(ClusterMap map, List<NodeId> nodes) {

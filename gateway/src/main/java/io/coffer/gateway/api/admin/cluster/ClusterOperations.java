@@ -3,14 +3,11 @@ package io.coffer.gateway.api.admin.cluster;
 import io.coffer.common.backup.job.BackupHealth;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.GroupSize;
-import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairStatus;
 import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ClusterId;
-import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
@@ -25,7 +22,6 @@ import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.health.Findings;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -87,73 +83,6 @@ final class ClusterOperations {
                         404,
                         "NoSuchNode",
                         "there is no node '" + named + "'; 'coffer admin node list' shows the names and ids"));
-    }
-
-    // Metaservers
-
-    Page<ClusterJson.ListedGroup> listGroups(AdminRequest request) throws RefusedException, RequestException {
-        ClusterMap map = map();
-        return Page.all(map.groups().values().stream()
-                .sorted(Comparator.comparing(MetadataGroup::id))
-                .map(group -> ClusterJson.ListedGroup.of(map, group))
-                .toList());
-    }
-
-    /** Gives a metaserver a member of every group; the groups take it in by themselves. */
-    void addMetaserver(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        NodeId added = metaserver(request).id();
-        for (MetadataGroup group : map().groups().values()) {
-            if (!group.members().contains(added)) {
-                List<NodeId> members = new ArrayList<>(group.members());
-                members.add(added);
-                metadata.submit(new NodeCommand.SetGroup(new MetadataGroup(group.id(), members)));
-            }
-        }
-    }
-
-    /**
-     * Takes a metaserver out of every group. With its last member a group would be lost, and one that has too few takes any metaserver in that
-     * is there: also the one that was just removed, unless it is being drained.
-     */
-    void removeMetaserver(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        Node node = metaserver(request);
-        NodeId removed = node.id();
-        boolean comesBack = node.state() == Node.State.UP && !node.draining();
-        ClusterMap map = map();
-        int size = GroupSize.wanted(map, List.of(parts.protections().configured()));
-        Collection<MetadataGroup> groups = map.groups().values();
-        for (MetadataGroup group : groups) {
-            if (group.members().equals(List.of(removed))) {
-                throw new AdminException(
-                        409,
-                        "InUse",
-                        "it is the only member of group " + group.id().value());
-            }
-            if (comesBack
-                    && group.members().contains(removed)
-                    && group.members().size() <= size) {
-                throw new AdminException(
-                        409,
-                        "InUse",
-                        "group %d has only %d members and would take it in again: add another metaserver first, or drain this one"
-                                .formatted(group.id().value(), group.members().size()));
-            }
-        }
-        for (MetadataGroup group : groups) {
-            if (group.members().contains(removed)) {
-                List<NodeId> members = new ArrayList<>(group.members());
-                members.remove(removed);
-                metadata.submit(new NodeCommand.SetGroup(new MetadataGroup(group.id(), members)));
-            }
-        }
-    }
-
-    private Node metaserver(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        Node node = node(request);
-        if (node.role() != Node.Role.METASERVER) {
-            throw AdminException.invalid(node.label() + " is no metaserver");
-        }
-        return node;
     }
 
     // Volumes

@@ -26,7 +26,7 @@ public final class ClusterRoutes {
         return Stream.of(
                         health(cluster, new RepairOperations(parts), new VerifyOperations(parts.verifier())),
                         RebalanceOperations.routes(parts),
-                        nodes(cluster),
+                        nodes(cluster, new MetaserverOperations(parts)),
                         tokens(new TokenOperations(parts)),
                         disks(disks, orphans),
                         DrainRoutes.of(parts),
@@ -66,7 +66,7 @@ public final class ClusterRoutes {
                         .answers(VerifyOperations.VerifiedPage.class, verify::verify));
     }
 
-    private static List<Route> nodes(ClusterOperations cluster) {
+    private static List<Route> nodes(ClusterOperations cluster, MetaserverOperations metaservers) {
         return List.of(
                 route("ListNodes", "GET nodes", READ_ONLY, "Lists the nodes.")
                         .lists(ClusterJson.ListedNode.class, cluster::listNodes),
@@ -87,19 +87,19 @@ public final class ClusterRoutes {
                                 "GET metaservers",
                                 READ_ONLY,
                                 "Lists the metadata groups and their members.")
-                        .lists(ClusterJson.ListedGroup.class, cluster::listGroups),
+                        .lists(ClusterJson.ListedGroup.class, metaservers::listGroups),
                 route(
                                 "AddMetaserver",
                                 "POST metaservers/{node}",
                                 OPERATIONS,
-                                "Adds a metaserver to every metadata group.")
-                        .does(cluster::addMetaserver),
+                                "Puts a metaserver into use. Up to five metaservers then have every metadata group; more share the groups.")
+                        .does(metaservers::add),
                 route(
                                 "RemoveMetaserver",
                                 "DELETE metaservers/{node}",
                                 OPERATIONS,
-                                "Removes a metaserver from every metadata group. 409 InUse when a group cannot do without it.")
-                        .does(cluster::removeMetaserver));
+                                "Drains a metaserver and removes it from every metadata group. 409 InUse when a group cannot do without it.")
+                        .does(metaservers::remove));
     }
 
     private static List<Route> tokens(TokenOperations tokens) {

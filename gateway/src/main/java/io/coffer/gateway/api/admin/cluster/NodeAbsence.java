@@ -120,7 +120,10 @@ final class NodeAbsence {
 
     private Stream<String> withoutMajority() {
         List<MetadataGroup> stopped = without.groups().values().stream()
-                .filter(group -> group.members().contains(node.id()) && voters(group) < majority(group))
+                // During a move, the old or the new members may be the ones that vote.
+                .flatMap(moving -> Stream.of(moving, moving.afterMove())
+                        .filter(group -> group.members().contains(node.id()) && voters(group) < majority(group))
+                        .limit(1))
                 .toList();
         return stopped.stream()
                 .limit(1)
