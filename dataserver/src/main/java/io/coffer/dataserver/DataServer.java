@@ -89,7 +89,7 @@ public final class DataServer implements AutoCloseable, Measured {
         this.clock = surroundings.clock();
         this.random = surroundings.random();
         this.threads = surroundings.threads();
-        this.maintenance = new Maintenance(options.maintenance(), ticker, random, threads);
+        this.maintenance = new Maintenance(options.maintenance(), ticker, clock, threads);
         store.reportRepair(() -> report(0, surroundings.corruptions(), List.of()));
         metrics.gauge("coffer.index.memory.bytes", "Memory of the disks' indexes", indexMemory::usedBytes);
         metrics.gauge("coffer.chunk.buffer.bytes", "Memory allocated for chunks in transit", memory::allocatedBytes);
@@ -442,7 +442,10 @@ public final class DataServer implements AutoCloseable, Measured {
                 pace,
                 queue);
         RepairRate rate = new RepairRate(ticker);
-        store.reportRepair(() -> report(rate.perSecond(engine.done().copiedBytes.sum()), queue, engine.progress()));
+        DiskChecks checks = new DiskChecks(disks, maintenance.scrubPeriod(), pace.crossCheckPeriod(), clock);
+        engine.metrics().onScrape(checks::measure);
+        store.reportRepair(() -> report(rate.perSecond(engine.done().copiedBytes.sum()), queue, engine.progress())
+                .withChecks(checks.report()));
         return RunningRepair.start(engine, new StrayChunks(node, inProcess, stores, obeyed), copyThreads, threads);
     }
 

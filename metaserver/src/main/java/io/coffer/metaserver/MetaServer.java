@@ -286,11 +286,7 @@ public final class MetaServer implements Closeable, Measured {
     }
 
     private CopySet requireCopies() {
-        CopySet known = copies;
-        if (known == null) {
-            throw new IllegalStateException("this server keeps no copies");
-        }
-        return known;
+        return Optional.ofNullable(copies).orElseThrow(() -> new IllegalStateException("this server keeps no copies"));
     }
 
     /** The cluster's time of day, as this server knows it. */

@@ -5,6 +5,7 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,9 @@ public interface ChunkStore {
 
     /** Chunks deleted with one call. */
     int MAX_DELETES = 1000;
+
+    /** Chunks looked up with one call. Their addresses fit the frame that all releases accept. */
+    int MAX_LOOKUPS = 50;
 
     /**
      * For so long after it has asked for a commit, a writer may rely on the answer. If its write counts only later, it asks whether the chunk is
@@ -73,6 +77,27 @@ public interface ChunkStore {
      * @throws ChunkException CORRUPT if the chunk was found damaged and has not been repaired; DISK_FAILED, STALE_EPOCH, UNAVAILABLE
      */
     boolean has(ChunkAddress chunk) throws ChunkException;
+
+    /**
+     * Returns those of some chunks that {@link #has} denies. A damaged chunk counts as present, because its node repairs it anyway.
+     *
+     * @param chunks 1 to {@value #MAX_LOOKUPS} chunks of one disk
+     */
+    default List<ChunkAddress> absent(List<ChunkAddress> chunks) throws ChunkException {
+        List<ChunkAddress> absent = new ArrayList<>();
+        for (ChunkAddress chunk : chunks) {
+            try {
+                if (!has(chunk)) {
+                    absent.add(chunk);
+                }
+            } catch (ChunkException e) {
+                if (e.error() != ChunkError.CORRUPT) {
+                    throw e;
+                }
+            }
+        }
+        return absent;
+    }
 
     /**
      * Tells the node that one of its members should have a chunk and lacks it. The node gets it from another member later, if it is so. A

@@ -13,17 +13,36 @@ import java.util.List;
  * @param members the members that are catching up now
  * @param counting whether it is still searching its indexes for damaged chunks, as after a start, so that the count may be too low
  */
-public record RepairReport(long bytesPerSecond, int waitingChunks, List<MemberProgress> members, boolean counting) {
+public record RepairReport(
+        long bytesPerSecond, int waitingChunks, List<MemberProgress> members, boolean counting, List<Check> checks) {
+    /**
+     * The progress of a periodic check over all disks of the node.
+     *
+     * @param job its name as a background job
+     * @param lateSeconds the time by which the oldest pass has outlasted its period
+     */
+    public record Check(String job, long done, long total, long lastStepMillis, long lateSeconds) {}
+
     /** The report of a dataserver that has nothing to do, or whose release does not report. */
     public static final RepairReport IDLE = new RepairReport(0, 0, List.of());
 
     public RepairReport {
         members = List.copyOf(members);
+        checks = List.copyOf(checks);
+    }
+
+    /** A report without checks. */
+    public RepairReport(long bytesPerSecond, int waitingChunks, List<MemberProgress> members, boolean counting) {
+        this(bytesPerSecond, waitingChunks, members, counting, List.of());
     }
 
     /** A report with all waiting chunks counted. */
     public RepairReport(long bytesPerSecond, int waitingChunks, List<MemberProgress> members) {
         this(bytesPerSecond, waitingChunks, members, false);
+    }
+
+    public RepairReport withChecks(List<Check> others) {
+        return new RepairReport(bytesPerSecond, waitingChunks, members, counting, others);
     }
 
     public ChunkMessages.RepairReport toMessage() {
@@ -37,6 +56,14 @@ public record RepairReport(long bytesPerSecond, int waitingChunks, List<MemberPr
                     .setIndex(member.index())
                     .setCopiedBytes(member.copiedBytes())
                     .setLeftBytes(member.leftBytes());
+        }
+        for (Check check : checks) {
+            m.addChecksBuilder()
+                    .setJob(check.job())
+                    .setDone(check.done())
+                    .setTotal(check.total())
+                    .setLastStepMillis(check.lastStepMillis())
+                    .setLateSeconds(check.lateSeconds());
         }
         return m.build();
     }
@@ -52,6 +79,14 @@ public record RepairReport(long bytesPerSecond, int waitingChunks, List<MemberPr
                                 member.getIndex(),
                                 member.getCopiedBytes(),
                                 member.getLeftBytes())),
-                m.getCounting());
+                m.getCounting(),
+                Messages.map(
+                        m.getChecksList(),
+                        check -> new Check(
+                                check.getJob(),
+                                check.getDone(),
+                                check.getTotal(),
+                                check.getLastStepMillis(),
+                                check.getLateSeconds())));
     }
 }

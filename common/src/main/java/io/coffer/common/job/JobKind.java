@@ -22,6 +22,8 @@ public enum JobKind {
             Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the expiry of the certificates of a process."),
     CONVERSION(
             Ownership.SHARE, Pause.ALLOWED, "", "Rewrites the objects of buckets whose protection policy was changed."),
+    CROSS_CHECK(Ownership.EVERY_PROCESS, Pause.REFUSED, "chunks", "Finds the chunks that members of volumes lack."),
+    DATA_SCRUB(Ownership.EVERY_PROCESS, Pause.REFUSED, "bytes", "Verifies the checksums of all chunks."),
     DIRECTORY_SYNC(Ownership.SHARE, Pause.REFUSED, "", "Compares users with the LDAP directory."),
     DISK_REMOVAL(Ownership.LEADER, Pause.REFUSED, "", "Removes replaced disks from the cluster map."),
     DISK_REPORTS(Ownership.LEADER, Pause.REFUSED, "", "Records the state and free space of disks."),
@@ -147,7 +149,7 @@ public enum JobKind {
         return pause == Pause.ALLOWED;
     }
 
-    /** False for the jobs of dataservers, which have no access to named values, and for the upkeep of connections. */
+    /** False for the registration of dataservers, which have no access to named values, and for the upkeep of connections. */
     public boolean isReported() {
         return this != REGISTRATION && this != RELAY;
     }

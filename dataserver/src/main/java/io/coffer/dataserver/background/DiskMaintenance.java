@@ -1,6 +1,7 @@
 package io.coffer.dataserver.background;
 
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.time.WallClock;
 import io.coffer.dataserver.chunk.ChunkDisk;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +36,9 @@ public final class DiskMaintenance {
     /** While chunks are moved or repaired, erasing costs a flush of the index, and waits so long for more to erase. */
     private static final long FLUSH_TO_ERASE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    /** A crash repeats the checks of this time. */
+    private static final long STORE_CURSORS_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     private final ChunkDisk disk;
     private final MaintenanceRates rates;
     private final List<UpkeepJob> jobs;
@@ -43,7 +47,7 @@ public final class DiskMaintenance {
     private final WalkPace choosing = new WalkPace();
     private boolean compacting;
     private double compactBytes;
-    private double scrubBytes;
+    private long sinceCursors;
     private long sinceCheck = CHECK_SPACE_NANOS;
     private long sinceObeyed = STORE_OBEYED_NANOS;
     private long sinceClosing;
@@ -52,7 +56,7 @@ public final class DiskMaintenance {
     private long sinceNotes = NOTE_MISSING_NANOS;
     private long sinceErasing;
 
-    public DiskMaintenance(ChunkDisk disk, MaintenanceRates rates, long random) {
+    public DiskMaintenance(ChunkDisk disk, MaintenanceRates rates, WallClock clock) {
         this.disk = disk;
         this.rates = rates;
         jobs = List.of(
@@ -66,8 +70,8 @@ public final class DiskMaintenance {
                 job("noting the cluster map", this::storeObeyed),
                 job("probing", elapsed -> disk.speed().probe(elapsed)),
                 job("compaction", this::compact),
-                job("scrubbing", this::scrub));
-        disk.scrub().startAt(random);
+                job("scrubbing", new PacedScrub(disk, rates, clock)),
+                job("storing the cursors of checks", this::storeCursors));
     }
 
     private UpkeepJob job(String name, UpkeepJob.Step step) {
@@ -158,12 +162,11 @@ public final class DiskMaintenance {
         }
     }
 
-    private void scrub(long elapsedNanos) throws ChunkException {
-        long rate = rates.scrubBytesPerSecond(disk.scrub().liveBytes());
-        scrubBytes += (double) rate * elapsedNanos / TimeUnit.SECONDS.toNanos(1);
-        scrubBytes = Math.min(scrubBytes, Math.max(MIN_STEP_BYTES, (double) rate * 2));
-        if (scrubBytes >= Math.min(MIN_STEP_BYTES, disk.scrub().liveBytes())) {
-            scrubBytes -= Math.max(0, disk.scrub().step((long) scrubBytes));
+    private void storeCursors(long elapsedNanos) {
+        sinceCursors += elapsedNanos;
+        if (sinceCursors >= STORE_CURSORS_NANOS) {
+            sinceCursors = 0;
+            disk.directory().storeCursors();
         }
     }
 

@@ -2,6 +2,7 @@ package io.coffer.dataserver.background;
 
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.time.Ticker;
+import io.coffer.common.time.WallClock;
 import io.coffer.dataserver.chunk.ChunkDisk;
 import java.io.IOException;
 import java.time.Duration;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +23,7 @@ public final class Maintenance implements AutoCloseable {
     private static final Duration TICK = Duration.ofSeconds(1);
 
     private final MaintenanceRates rates;
-    private final RandomGenerator random;
+    private final WallClock clock;
     private final Ticker ticker;
     private final Threads threads;
 
@@ -38,18 +38,22 @@ public final class Maintenance implements AutoCloseable {
 
     private record Upkeep(ChunkDisk disk, Thread thread) {}
 
-    public Maintenance(MaintenanceRates rates, Ticker ticker, RandomGenerator random, Threads threads) {
+    public Maintenance(MaintenanceRates rates, Ticker ticker, WallClock clock, Threads threads) {
         this.rates = rates;
-        this.random = random;
+        this.clock = clock;
         this.ticker = ticker;
         this.threads = threads;
         threads.unstarted("hang watch", this::watch).start();
     }
 
+    public Duration scrubPeriod() {
+        return rates.scrubPeriod();
+    }
+
     /** Keeps a disk in order from now on, and closes it in the end. */
     public void start(ChunkDisk disk) {
         disk.speed().timer().start(ticker);
-        DiskMaintenance maintenance = new DiskMaintenance(disk, rates, random.nextLong());
+        DiskMaintenance maintenance = new DiskMaintenance(disk, rates, clock);
         Thread thread = threads.unstarted("maintenance " + disk.path(), () -> run(maintenance));
         running.add(new Upkeep(disk, thread));
         thread.start();

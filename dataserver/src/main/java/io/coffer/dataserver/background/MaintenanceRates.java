@@ -18,8 +18,9 @@ public record MaintenanceRates(long compactBytesPerSecond, Duration scrubPeriod,
         }
     }
 
-    /** What reads so many bytes once per period. */
-    long scrubBytesPerSecond(long bytes) {
-        return Math.clamp(bytes / scrubPeriod.toSeconds() + 1, 1, maxScrubBytesPerSecond);
+    /** The rate that reads the rest of a pass in the time that is left, and at least the whole disk in a period. */
+    long scrubBytesPerSecond(long bytes, long leftBytes, long leftMillis) {
+        long needed = leftMillis == 0 ? maxScrubBytesPerSecond : (long) (leftBytes * 1000.0 / leftMillis);
+        return Math.clamp(Math.max(needed, bytes / scrubPeriod.toSeconds() + 1), 1, maxScrubBytesPerSecond);
     }
 }

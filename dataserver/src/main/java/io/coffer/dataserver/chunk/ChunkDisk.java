@@ -567,6 +567,10 @@ public final class ChunkDisk implements AutoCloseable {
         return scrub;
     }
 
+    public DiskDirectory directory() {
+        return disk.directory();
+    }
+
     public String path() {
         return disk.directory().path();
     }

@@ -82,16 +82,22 @@ public final class DiskScrub {
         return uses.liveBytes();
     }
 
-    /** Begins somewhere: a disk that is opened often would otherwise have its first segments read only. */
-    public void startAt(long random) {
-        long count = disk.segments().size();
-        if (count > 0) {
-            disk.segments().stream()
-                    .map(Segment::id)
-                    .skip(Math.floorMod(random, count))
-                    .findFirst()
-                    .ifPresent(id -> lastSegment = id - 1);
-        }
+    public long liveChunks() {
+        return uses.liveRecords();
+    }
+
+    public boolean isPossible() {
+        return disk.health().isReadable();
+    }
+
+    /** The last segment that this round has completed; -1 if there is none. */
+    public long lastSegment() {
+        return lastSegment;
+    }
+
+    /** Continues the round of an earlier process. */
+    public void resumeAfter(long segment) {
+        lastSegment = segment;
     }
 
     /**

@@ -224,6 +224,17 @@ public final class LocalChunkStore implements OwnChunks {
     }
 
     @Override
+    public List<CheckedDisk> checkedDisks() {
+        return disks.values().stream()
+                .filter(disk -> disk.scrub().isPossible())
+                .map(disk -> new CheckedDisk(
+                        disk.id(),
+                        disk.scrub().liveChunks(),
+                        disk.directory().cursors().crossCheck()))
+                .toList();
+    }
+
+    @Override
     public void reportMissing(ChunkAddress chunk) throws ChunkException {
         disk(chunk.disk());
         corruptions.missing(chunk);

@@ -4,8 +4,11 @@ import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkWriter;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.dataserver.disk.CheckCursor;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** This node's chunks, to be brought up to what the other nodes have. */
 public interface OwnChunks extends ChunkStore {
@@ -14,6 +17,17 @@ public interface OwnChunks extends ChunkStore {
 
     /** The possible losses that the cluster map does not show yet. Does not wait for a disk. */
     List<Doubt> doubts();
+
+    /**
+     * A disk as the cross-check sees it.
+     *
+     * @param chunks the number of its chunks
+     * @param cursor the position of the cross-check, which the disk stores from time to time
+     */
+    record CheckedDisk(DiskId id, long chunks, AtomicReference<CheckCursor> cursor) {}
+
+    /** The disks that can be read. Does not wait for a disk. */
+    List<CheckedDisk> checkedDisks();
 
     /**
      * Refuses fences, writes and deletions and pauses compaction, or ends that. Every proof of another member begins with a fence, and no proof may rest on a

@@ -18,6 +18,7 @@ final class SegmentUses {
     private final Map<Long, SegmentUse> uses = new ConcurrentHashMap<>();
     private final AtomicLong liveBytes = new AtomicLong();
     private final AtomicLong changes = new AtomicLong();
+    private final AtomicLong liveRecords = new AtomicLong();
 
     /** Returns the use of the segment's given generation, ignoring other generations. */
     SegmentUse of(long segment, long generation) {
@@ -47,7 +48,7 @@ final class SegmentUses {
     }
 
     void set(long segment, SegmentUse use) {
-        count(use.liveBytes(), uses.put(segment, use));
+        count(use.liveBytes(), use.liveRecords(), uses.put(segment, use));
     }
 
     void change(long segment, long generation, UnaryOperator<SegmentUse> change) {
@@ -55,11 +56,12 @@ final class SegmentUses {
     }
 
     void forget(long segment) {
-        count(0, uses.remove(segment));
+        count(0, 0, uses.remove(segment));
     }
 
-    private void count(long bytes, @Nullable SegmentUse before) {
+    private void count(long bytes, long records, @Nullable SegmentUse before) {
         changes.incrementAndGet();
+        liveRecords.addAndGet(records - (before == null ? 0 : before.liveRecords()));
         liveBytes.addAndGet(bytes - (before == null ? 0 : before.liveBytes()));
     }
 
@@ -84,6 +86,10 @@ final class SegmentUses {
 
     long changes() {
         return changes.get();
+    }
+
+    long liveRecords() {
+        return liveRecords.get();
     }
 
     long liveBytes() {

@@ -9,6 +9,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.MountPoints;
+import io.coffer.common.io.PendingCalls;
 import io.coffer.common.io.ReadOnlyException;
 import io.coffer.dataserver.format.DiskIdentity;
 import io.coffer.dataserver.format.FormatException;
@@ -42,6 +43,7 @@ public final class DiskDirectory implements AutoCloseable {
     private final FileSystem.@Nullable Lock lock;
 
     private final ObeyedRevision obeyed;
+    private final CheckCursors cursors;
     private final HangWatch hangWatch;
 
     private DiskDirectory(
@@ -51,6 +53,7 @@ public final class DiskDirectory implements AutoCloseable {
             FileSystem.@Nullable Lock lock,
             ObeyedRevision obeyed) {
         this.obeyed = obeyed;
+        this.cursors = new CheckCursors(files, path);
         this.files = files;
         this.path = path;
         this.identity = identity;
@@ -275,6 +278,14 @@ public final class DiskDirectory implements AutoCloseable {
         return !isRemoved() && obeyed.store();
     }
 
+    public CheckCursors cursors() {
+        return cursors;
+    }
+
+    public void storeCursors() {
+        hangWatch.calls().call(PendingCalls.Kind.WRITE, () -> !readOnly() && !isRemoved() && cursors.store());
+    }
+
     /** Whether the disk is known to be gone from its path. Nothing may be written there then: the next start would refuse the directory. */
     boolean isRemoved() {
         try {
@@ -294,6 +305,7 @@ public final class DiskDirectory implements AutoCloseable {
     public void close() throws IOException {
         if (lock != null) {
             storeObeyed();
+            storeCursors();
             lock.close();
         }
     }

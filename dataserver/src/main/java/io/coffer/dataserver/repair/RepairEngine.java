@@ -111,8 +111,7 @@ public final class RepairEngine implements Measured {
         for (int i = 0; i < MEMBERS_AT_A_TIME; i++) {
             catchUps.add(new CatchUp(context, behind, losses, tally));
         }
-        CrossCheck crossCheck = new CrossCheck(
-                context, queue, tally, pace.crossCheckPeriod(), environment.clock(), environment.random());
+        CrossCheck crossCheck = new CrossCheck(context, tally, pace.crossCheckPeriod(), environment.clock());
         this.steps = Stream.concat(
                         catchUps.stream(), Stream.of(losses, new QueuedRepairs(context, queue, tally), crossCheck))
                 .toList();

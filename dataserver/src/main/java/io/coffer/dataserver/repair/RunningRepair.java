@@ -26,8 +26,8 @@ public final class RunningRepair implements AutoCloseable {
     /** Creates the copy threads for an engine. Idle threads time out. */
     public static ExecutorService copyThreads(Threads threads) {
         ThreadPoolExecutor copyThreads = new ThreadPoolExecutor(
-                RepairEngine.MAX_COPIES,
-                RepairEngine.MAX_COPIES,
+                RepairEngine.MAX_COPIES + CrossCheck.AT_A_TIME,
+                RepairEngine.MAX_COPIES + CrossCheck.AT_A_TIME,
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),

@@ -205,6 +205,16 @@ public final class InProcessChunkStore implements OwnChunks, AutoCloseable {
     }
 
     @Override
+    public List<ChunkAddress> absent(List<ChunkAddress> chunks) throws ChunkException {
+        return ask(chunks.getFirst().disk(), READ, () -> store.absent(chunks));
+    }
+
+    @Override
+    public List<CheckedDisk> checkedDisks() {
+        return store.checkedDisks();
+    }
+
+    @Override
     public void reportMissing(ChunkAddress chunk) throws ChunkException {
         store.reportMissing(chunk);
     }

@@ -372,15 +372,21 @@ final class ServerConnection implements FrameReceiver {
 
     private void has(int stream, ChunkMessages.Has has) throws ProtocolException {
         ChunkAddress chunk = ChunkCodec.decode(has.getChunk());
-        call(
-                stream,
-                chunk.disk(),
-                READ,
-                has.getRequest(),
-                has.getTimeoutMillis(),
-                () -> ChunkMessages.HasAnswer.newBuilder()
-                        .setPresent(service.store().has(chunk))
-                        .build());
+        List<ChunkAddress> all = new ArrayList<>(List.of(chunk));
+        for (ChunkMessages.Chunk more : has.getMoreList()) {
+            all.add(ChunkCodec.decode(more));
+        }
+        call(stream, chunk.disk(), READ, has.getRequest(), has.getTimeoutMillis(), () -> presence(all));
+    }
+
+    private ChunkMessages.HasAnswer presence(List<ChunkAddress> chunks) throws ChunkException {
+        ChunkMessages.HasAnswer.Builder answer = ChunkMessages.HasAnswer.newBuilder();
+        if (chunks.size() == 1) {
+            return answer.setPresent(service.store().has(chunks.getFirst())).build();
+        }
+        List<ChunkAddress> absent = service.store().absent(chunks);
+        chunks.stream().skip(1).forEach(chunk -> answer.addMore(!absent.contains(chunk)));
+        return answer.setPresent(!absent.contains(chunks.getFirst())).build();
     }
 
     private void locate(int stream, ChunkMessages.Locate locate) throws ProtocolException {

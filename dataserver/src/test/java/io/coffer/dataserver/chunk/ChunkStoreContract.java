@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -393,6 +394,17 @@ public abstract class ChunkStoreContract {
         assertThat(deletions.get(3)).isEqualTo(Deletion.DELETED);
         refuses(ChunkError.NOT_FOUND, () -> store.get(store.address(2), 100));
         assertThat(chunks.deleteAll(List.of())).isEmpty();
+    }
+
+    @Test
+    void manyChunksAreLookedUpAtOnce() throws Exception {
+        List<ChunkAddress> asked = IntStream.range(0, ChunkStore.MAX_LOOKUPS)
+                .mapToObj(number -> store.address(number, new VolumeId(Long.MAX_VALUE), Long.MAX_VALUE))
+                .toList();
+        assertThat(chunks.absent(asked)).isEqualTo(asked);
+        store.put(asked.getFirst(), OpenStore.bytes(1, 100));
+        store.put(asked.getLast(), OpenStore.bytes(2, 100));
+        assertThat(chunks.absent(asked)).isEqualTo(asked.subList(1, asked.size() - 1));
     }
 
     @Test

@@ -5,10 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.StorageFile;
 import io.coffer.common.io.fault.CrashableFileSystem;
+import io.coffer.common.time.ManualTime;
+import io.coffer.dataserver.background.DiskMaintenance;
+import io.coffer.dataserver.background.MaintenanceRates;
+import io.coffer.dataserver.disk.CheckCursor;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 final class DiskScrubTest {
@@ -22,6 +28,44 @@ final class DiskScrubTest {
             }
             assertThat(store.damaged).containsExactly(store.address(0));
         }
+    }
+
+    @Test
+    void aPassContinuesAfterARestartAndMakesUpForThePause() throws Exception {
+        FileSystem files = new CrashableFileSystem();
+        ManualTime time = new ManualTime(1);
+        MaintenanceRates rates = new MaintenanceRates(1, Duration.ofSeconds(100), 64 << 20);
+        try (OpenStore store = OpenStore.on(files)) {
+            for (int number = 0; number < 200; number++) {
+                store.put(store.address(number), OpenStore.bytes(number, 50_000));
+            }
+            store.settle();
+            DiskMaintenance upkeep = new DiskMaintenance(store.disk, rates, time);
+            while (time.millis() < 40_000) {
+                runForASecond(upkeep, time);
+            }
+        }
+        time.advance(Duration.ofSeconds(30));
+        try (OpenStore store = OpenStore.on(files)) {
+            DiskMaintenance upkeep = new DiskMaintenance(store.disk, rates, time);
+            AtomicReference<CheckCursor> cursor =
+                    store.disk.directory().cursors().scrub();
+            CheckCursor stored = cursor.get();
+            assertThat(stored.done()).isBetween(3_000_000L, 6_000_000L);
+            while (cursor.get().startMillis() == stored.startMillis()) {
+                assertThat(cursor.get().lateSeconds(rates.scrubPeriod(), time.millis()))
+                        .isZero();
+                runForASecond(upkeep, time);
+            }
+            assertThat(stored.done() + store.disk.counters().scrubbedBytes.sum())
+                    .isEqualTo(store.disk.scrub().liveBytes());
+            assertThat(store.disk.scrub().liveChunks()).isEqualTo(200);
+        }
+    }
+
+    private static void runForASecond(DiskMaintenance upkeep, ManualTime time) {
+        time.advance(Duration.ofSeconds(1));
+        upkeep.step(Duration.ofSeconds(1).toNanos());
     }
 
     /** Each file shows damage in its first chunk once its cache has been dropped. */

@@ -16,6 +16,7 @@ import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultRule;
 import io.coffer.common.io.fault.FaultyFileSystem;
+import io.coffer.common.time.ManualTime;
 import io.coffer.dataserver.background.DiskMaintenance;
 import io.coffer.dataserver.background.MaintenanceRates;
 import io.coffer.dataserver.disk.DiskOptions;
@@ -55,7 +56,7 @@ final class SpaceTest {
 
     private void open(DiskOptions options) throws Exception {
         store = OpenStore.on(files, options);
-        upkeep = new DiskMaintenance(store.disk, MaintenanceRates.DEFAULT, 0);
+        upkeep = new DiskMaintenance(store.disk, MaintenanceRates.DEFAULT, new ManualTime(1));
     }
 
     @AfterEach

@@ -12,6 +12,7 @@ import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultRule;
 import io.coffer.common.io.fault.FaultyFileSystem;
+import io.coffer.common.time.ManualTime;
 import io.coffer.dataserver.background.DiskMaintenance;
 import io.coffer.dataserver.background.MaintenanceRates;
 import io.coffer.dataserver.format.ChunkKey;
@@ -245,7 +246,7 @@ final class UpkeepFaultTest {
         long sector = place(victim).offset() + 8192;
         FaultRule rule = unreadable(place(victim).segment(), sector, sector + 4096);
         MaintenanceRates rates = new MaintenanceRates(64 << 20, Duration.ofSeconds(60), 64 << 20);
-        DiskMaintenance upkeep = new DiskMaintenance(store.disk, rates, 0);
+        DiskMaintenance upkeep = new DiskMaintenance(store.disk, rates, new ManualTime(1));
         for (int step = 0; step < 4000; step++) {
             upkeep.step(STEP_NANOS);
         }

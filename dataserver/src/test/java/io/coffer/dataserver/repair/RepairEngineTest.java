@@ -32,6 +32,7 @@ import io.coffer.common.metadata.cluster.VolumeCommand.MemberCaughtUp;
 import io.coffer.common.time.ManualTime;
 import io.coffer.dataserver.background.NodeRegistration;
 import io.coffer.dataserver.background.SystemGroup;
+import io.coffer.dataserver.chunk.LocalChunkStore;
 import io.coffer.dataserver.chunk.OpenStore;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -388,21 +389,20 @@ final class RepairEngineTest {
     }
 
     @Test
-    void whatNobodyReadsIsFoundByComparingMembersAndNothingIsDeleted() throws Exception {
+    void aGapThatNobodyReadsIsReportedToItsMemberAndNothingIsDeleted() throws Exception {
+        RepairQueue theirs = new RepairQueue(time);
+        reachable.put(THERE, new LocalChunkStore(List.of(there.disk), theirs));
         add(1, mine());
         for (int number = 0; number < 20; number++) {
-            put(there, 1, number);
+            put(here, 1, number);
             if (number != 7) {
-                put(here, 1, number);
+                put(there, 1, number);
             }
         }
-        put(here, 1, 30); // only here: the other node's repair sees to it
         RepairEngine engine = engine();
-        runUntil(engine, () -> engine.done().crossChecked.sum() > 0);
-        runUntil(engine, () -> engine.done().repaired.sum() == 1);
+        runUntil(engine, () -> engine.done().missing.sum() > 0);
+        assertThat(theirs.peek()).contains(chunk(there, 1, 7));
         assertIsHere(1, 7);
-        assertIsHere(1, 30);
-        assertThat(engine.done().missing.sum()).isEqualTo(1);
     }
 
     private void loseSegmentOf(long volume, long number) throws Exception {
@@ -564,25 +564,6 @@ final class RepairEngineTest {
         otherIsAway = false;
         runUntil(engine, () -> !caughtUp().isEmpty());
         assertIsHere(1, 1);
-    }
-
-    @Test
-    void aChunkThatIsDeletedWhileMembersAreComparedStaysDeleted() throws Exception {
-        add(1, mine());
-        put(there, 1, 1);
-        RepairEngine engine = engine();
-        RepairStep crossCheck = engine.steps().getLast();
-        crossCheck.step(); // decides when
-        time.advance(Duration.ofDays(7));
-        while (engine.done().crossChecked.sum() == 0) {
-            crossCheck.step();
-        }
-        there.store.delete(chunk(there, 1, 1)); // the reclaimer comes to the other member
-        time.advance(Duration.ofMinutes(5));
-        crossCheck.step();
-        assertThat(engine.waitingChunks()).isZero();
-        assertThat(engine.done().missing.sum()).isZero();
-        assertThat(failure(chunk(here, 1, 1))).isEqualTo(ChunkError.NOT_FOUND);
     }
 
     private ChunkError failure(ChunkAddress chunk) {

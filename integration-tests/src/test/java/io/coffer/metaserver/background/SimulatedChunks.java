@@ -16,6 +16,7 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.dataserver.chunk.Doubt;
 import io.coffer.dataserver.chunk.OwnChunks;
+import io.coffer.dataserver.disk.CheckCursor;
 import io.coffer.dataserver.repair.RepairQueue;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,7 @@ final class SimulatedChunks implements OwnChunks {
         final TreeMap<Key, Stored> chunks = new TreeMap<>();
         final Map<VolumeId, Long> epochs = new HashMap<>();
         final long size;
+        final AtomicReference<CheckCursor> cursor = new AtomicReference<>(CheckCursor.NONE);
 
         /** The chunks of gateways that it has refused for lack of room. */
         final Set<Key> refused = new HashSet<>();
@@ -434,6 +437,13 @@ final class SimulatedChunks implements OwnChunks {
                 .filter(chunk -> chunk.address().extent().compareTo(second) <= 0)
                 .toList();
         return new ChunkPage(page, page.size() == rest.size() ? null : second);
+    }
+
+    @Override
+    public List<CheckedDisk> checkedDisks() {
+        return disks.values().stream()
+                .map(disk -> new CheckedDisk(disk.id, disk.chunks.size(), disk.cursor))
+                .toList();
     }
 
     @Override

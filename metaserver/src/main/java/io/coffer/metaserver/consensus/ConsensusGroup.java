@@ -199,7 +199,7 @@ public final class ConsensusGroup implements Proposer {
 
     /** The version of the cluster that the group has reached, as of the last entry applied here; 0 while it isn't open. */
     public int version() {
-        return machine.version();
+        return (int) machine.figure(ReplicatedState::version);
     }
 
     /** The group's time as of the last entry applied here, milliseconds since 1970; it never goes back. */
@@ -395,7 +395,7 @@ public final class ConsensusGroup implements Proposer {
                 configuration.getPreviousPeers().isEmpty() && changes.get() == 0,
                 lagging(members),
                 damage().isPresent(),
-                machine.stateBytes(),
+                machine.figure(ReplicatedState::bytes),
                 received.sum());
     }
 

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.StampedLock;
+import java.util.function.ToLongFunction;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -152,20 +153,6 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
         }
     }
 
-    /** The size of the state; 0 while it is closed or being replaced. */
-    long stateBytes() {
-        long stamp = guard.tryReadLock();
-        if (stamp == 0) {
-            return 0;
-        }
-        try {
-            ReplicatedState open = state;
-            return open == null ? 0 : open.bytes();
-        } finally {
-            guard.unlockRead(stamp);
-        }
-    }
-
     FileSystem logDirectory() {
         return directory.subdirectory(RaftStorageDirectory.CURRENT_DIR_NAME);
     }
@@ -175,12 +162,12 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
         return timeMillis;
     }
 
-    /** The version of the cluster that the state has reached; 0 while there is none. */
-    int version() {
+    /** A figure of the state; 0 while there is none. */
+    long figure(ToLongFunction<ReplicatedState> figure) {
         long stamp = guard.readLock();
         try {
             ReplicatedState open = state;
-            return open == null ? 0 : open.version();
+            return open == null ? 0 : figure.applyAsLong(open);
         } finally {
             guard.unlockRead(stamp);
         }

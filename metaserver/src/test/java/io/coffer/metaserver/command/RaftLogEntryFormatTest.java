@@ -475,7 +475,7 @@ class RaftLogEntryFormatTest {
                                 + "cket_deletion, 11 cancel_bucket_deletion, 12 finish_bucket_deletion, 13 register_node, 14 register"
                                 + "_disk, 15 report_disk, 16 create_volume, 17 update_volume, 18 set_node_state, 19 set_node_draining"
                                 + ", 20 remove_node, 21 remove_disk, 22 mark_behind, 23 member_caught_up, 24 set_group, 25 create_tok"
-                                + "en, 26 redeem_token, 27 delete_token, 28 set_document, 29 set_bucket_setting, 30 set_bucket_document, 31 note_settings_applied, 32 set_group_behind, 40 begin_purge, 41 note_purge, 50 adopt_disks, 51 reassign_disk, 320 set_disk_slow, 321 give_up_volume, 60 raise_cluster_version, 170 create_policy, 171 delete_policy, 172 set_default_policy, "
+                                + "en, 26 redeem_token, 27 delete_token, 28 set_document, 29 set_bucket_setting, 30 set_bucket_document, 31 note_settings_applied, 32 set_group_behind, 40 begin_purge, 41 note_purge, 50 adopt_disks, 51 reassign_disk, 320 set_disk_slow, 500 set_group_load, 321 give_up_volume, 60 raise_cluster_version, 170 create_policy, 171 delete_policy, 172 set_default_policy, "
                                 + "180 put_entity, 181 delete_entity, 182 replace_access_key, 183 note_key_uses, 184 put_tenant, 185 delete_tenant, 186 set_account_tenant, "
                                 + "230 delete_volume, "
                                 + "340 convert_bucket, 341 note_conversion, "
@@ -483,7 +483,7 @@ class RaftLogEntryFormatTest {
                                 + "101 open_partition, 102 close_partition, 10"
                                 + "3 reopen_partition, 104 put_object, 105 delete_object, 106 delete_objects, 107 create_upload, 108 "
                                 + "put_part, 109 complete_upload, 110 abort_upload, 111 forget_extents, 112 release_parts, 113 apply_settings, 114 change_version, 120 append_object, 121 compose_object, 122 rename_object, 123 purge_partition, 124 renew_seals, 140 raise_group_version, 150 replace_stand_in, 231 fence_volumes, 470 postpone_extents"
-                                + ", 342 replace_runs, 343 queue_revisit, 344 finish_revisit, 360 set_quota, 361 charge_bucket, 362 note_charged, 363 request_grant, 364 set_allowance, 380 record_traffic, 381 record_sizes, 382 expire_usage, 450 set_rates, 500 set_group_load");
+                                + ", 342 replace_runs, 343 queue_revisit, 344 finish_revisit, 360 set_quota, 361 charge_bucket, 362 note_charged, 363 request_grant, 364 set_allowance, 380 record_traffic, 381 record_sizes, 382 expire_usage, 450 set_rates");
     }
 
     @Test

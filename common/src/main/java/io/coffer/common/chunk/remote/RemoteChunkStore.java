@@ -32,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -260,6 +261,36 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
                         .build(),
                 answer -> ChunkMessages.HasAnswer.parseFrom(answer).getPresent(),
                 client.options().readTimeout());
+    }
+
+    @Override
+    public List<ChunkAddress> absent(List<ChunkAddress> chunks) throws ChunkException {
+        if (chunks.isEmpty() || chunks.size() > MAX_LOOKUPS) {
+            throw new IllegalArgumentException("a call looks up 1 to " + MAX_LOOKUPS + " chunks: " + chunks.size());
+        }
+        ChunkMessages.Has.Builder head = ChunkMessages.Has.newBuilder()
+                .setTimeoutMillis(syncMillis())
+                .setChunk(ChunkCodec.encode(chunks.getFirst()));
+        chunks.stream().skip(1).map(ChunkCodec::encode).forEach(head::addMore);
+        try {
+            ChunkMessages.HasAnswer answer = call(
+                    FrameType.HAS,
+                    head.build(),
+                    ChunkMessages.HasAnswer::parseFrom,
+                    Duration.ofMillis(head.getTimeoutMillis()));
+            if (answer.getMoreCount() == head.getMoreCount()) {
+                return IntStream.range(0, chunks.size())
+                        .filter(i -> !(i == 0 ? answer.getPresent() : answer.getMore(i - 1)))
+                        .mapToObj(chunks::get)
+                        .toList();
+            }
+        } catch (ChunkException e) {
+            if (e.error() != ChunkError.CORRUPT) {
+                throw e;
+            }
+        }
+        // An older release answers only for the first chunk.
+        return ChunkStore.super.absent(chunks);
     }
 
     @Override

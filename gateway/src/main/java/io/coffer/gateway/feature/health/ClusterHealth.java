@@ -137,7 +137,7 @@ public final class ClusterHealth implements Measured {
                 parts.copied().getAsBoolean(),
                 backups(),
                 orphans.read().value(),
-                jobs.reports(map),
+                dataservers.withChecks(jobs.reports(map), map, now),
                 parts.certificates().all(map),
                 Capacity.of(
                         disks,

@@ -4,8 +4,13 @@ import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.JobReport;
+import io.coffer.common.job.JobStatus;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.standin.ListStandIns;
 import io.coffer.common.placement.DrainForecast;
@@ -23,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The answers of the dataservers about their disks. The cluster map does not show single chunks that are damaged or missing.
@@ -55,6 +61,41 @@ public record RepairSurvey(Map<NodeId, List<DiskStatus>> answers, List<Node> sil
         return map.volumes().values().stream()
                 .flatMap(volume -> volume.members().stream())
                 .anyMatch(member -> member.node().equals(node.id()));
+    }
+
+    /** Adds the checks of the dataservers, which cannot store reports, to the stored reports of the other processes. */
+    public Map<Node, JobReport> withChecks(Map<Node, JobReport> stored, ClusterMap map, long nowMillis) {
+        Map<Node, JobReport> all = new LinkedHashMap<>(stored);
+        answers.forEach((id, disks) -> {
+            Node node = map.nodes().get(id);
+            List<JobStatus> checks = disks.stream()
+                    .flatMap(disk -> disk.repair().checks().stream())
+                    .flatMap(check -> status(check).stream())
+                    .toList();
+            if (node != null && !checks.isEmpty()) {
+                all.merge(
+                        node,
+                        new JobReport(nowMillis, checks),
+                        (own, _) -> new JobReport(
+                                own.millis(),
+                                Stream.concat(own.jobs().stream(), checks.stream())
+                                        .toList()));
+            }
+        });
+        return all;
+    }
+
+    private static Optional<JobStatus> status(RepairReport.Check check) {
+        return JobKind.named(check.job())
+                .map(kind -> new JobStatus(
+                        kind,
+                        check.done() > 0 ? JobStatus.State.RUNNING : JobStatus.State.IDLE,
+                        check.lastStepMillis(),
+                        new Job.Amount(check.done(), check.total()),
+                        0,
+                        0,
+                        "",
+                        check.lateSeconds()));
     }
 
     public DrainForecast drains(ClusterMap map) {

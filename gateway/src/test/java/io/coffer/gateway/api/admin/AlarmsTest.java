@@ -327,6 +327,17 @@ final class AlarmsTest extends AdminFixture {
     }
 
     @Test
+    void theCrossCheckOfADataserverIsLate() {
+        RepairReport report =
+                RepairReport.IDLE.withChecks(List.of(new RepairReport.Check("cross-check", 1, 2, 3, 7200)));
+        diskStatuses.add(status(0, Disk.State.HEALTHY, "").withRepair(RepairReport.fromMessage(report.toMessage())));
+        // All three dataservers give this answer.
+        expect(AlarmKind.JOB_LATE, AlarmKind.JOB_LATE, AlarmKind.JOB_LATE);
+        assertThat(ok("GET", "/v1/jobs/cross-check", "").get("lateSeconds").asLong())
+                .isEqualTo(7200);
+    }
+
+    @Test
     void anUpgradeIsUnfinished() {
         assertThat(ok("GET", "/v1/health", "").get("alarms").findValuesAsString("kind"))
                 .contains("UPGRADE_UNFINISHED");

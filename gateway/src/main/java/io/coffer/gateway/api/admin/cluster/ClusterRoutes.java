@@ -33,7 +33,7 @@ public final class ClusterRoutes {
                         new LostVolumeOperations(parts).routes(),
                         new VerificationOperations(parts.verifier()).routes(),
                         backups(backups),
-                        jobs(new JobOperations(parts.metadata())),
+                        jobs(new JobOperations(parts)),
                         upgrades(new UpgradeOperations(parts.metadata(), parts.copied(), parts.health()::backups)))
                 .flatMap(List::stream)
                 .toList();

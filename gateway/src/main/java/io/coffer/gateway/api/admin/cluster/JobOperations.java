@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.admin.cluster;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.JobReport;
@@ -8,11 +9,13 @@ import io.coffer.common.job.JobStore;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.health.RepairSurvey;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.Arrays;
 import java.util.Collection;
@@ -23,11 +26,13 @@ import java.util.function.ToLongFunction;
 
 /** The background jobs of the whole cluster, combined from the stored reports of the processes that are up. Thread-safe. */
 final class JobOperations {
+    private final AdminParts parts;
     private final MetadataService metadata;
     private final JobStore<RequestException> store;
 
-    JobOperations(MetadataService metadata) {
-        this.metadata = metadata;
+    JobOperations(AdminParts parts) {
+        this.parts = parts;
+        this.metadata = parts.metadata();
         this.store = new JobStore<>(metadata);
     }
 
@@ -139,7 +144,11 @@ final class JobOperations {
     }
 
     private List<NodeReport> reports() throws RefusedException, RequestException {
-        return store.reports(metadata.query(new ClusterQuery.GetClusterMap()).map()).entrySet().stream()
+        ClusterMap map = metadata.query(new ClusterQuery.GetClusterMap()).map();
+        return RepairSurvey.ask(map, parts.disks())
+                .withChecks(store.reports(map), map, parts.clock().millis())
+                .entrySet()
+                .stream()
                 .map(one -> new NodeReport(one.getKey().label(), one.getValue()))
                 .sorted(Comparator.comparing(NodeReport::node))
                 .toList();
