@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -60,6 +61,7 @@ public final class GroupStore implements AutoCloseable {
     private final List<ColumnFamilyHandle> allHandles;
     private final List<AutoCloseable> owned;
     private final WriteBuffers writeBuffers;
+    private final LongAdder steppedOver = new LongAdder();
     private final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
     private final ReadOptions latest = new ReadOptions();
     private volatile AppliedIndex applied = AppliedIndex.NONE;
@@ -316,9 +318,15 @@ public final class GroupStore implements AutoCloseable {
     public void flush() {
         try (FlushOptions options = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
             db.flush(options, allHandles);
+            steppedOver.reset();
         } catch (RocksDBException e) {
             throw new StoreException("can't flush the metadata in " + directory, e);
         }
+    }
+
+    /** About how many deleted rows listings have stepped over since the last {@link #flush}. */
+    long steppedOver() {
+        return steppedOver.sum();
     }
 
     /** Whether the disk has room for what a flush writes. */
@@ -407,7 +415,7 @@ public final class GroupStore implements AutoCloseable {
             byte @Nullable [] to,
             org.rocksdb.@Nullable Snapshot snapshot,
             @Nullable Steps steps) {
-        return new StoredRows<>(db, handle(view.family()), view.decoder(), from, to, snapshot, steps);
+        return new StoredRows<>(db, handle(view.family()), view.decoder(), from, to, snapshot, steps, steppedOver);
     }
 
     /** Makes everything committed durable, and ends. */

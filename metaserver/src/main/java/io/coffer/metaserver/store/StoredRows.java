@@ -1,6 +1,7 @@
 package io.coffer.metaserver.store;
 
 import java.util.Arrays;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
@@ -19,6 +20,7 @@ final class StoredRows<V> implements Rows<V> {
     private final ReadOptions options = new ReadOptions();
     private final RocksIterator iterator;
     private final @Nullable Steps steps;
+    private final LongAdder steppedOver;
     private boolean valid;
     private byte @Nullable [] stoppedAt;
 
@@ -29,7 +31,9 @@ final class StoredRows<V> implements Rows<V> {
             byte[] from,
             byte @Nullable [] to,
             @Nullable Snapshot snapshot,
-            @Nullable Steps steps) {
+            @Nullable Steps steps,
+            LongAdder steppedOver) {
+        this.steppedOver = steppedOver;
         this.decoder = decoder;
         this.steps = steps;
         this.from = from;
@@ -68,6 +72,7 @@ final class StoredRows<V> implements Rows<V> {
             }
             // It stands on no row, and its key is that of the last row it stepped over.
             byte[] passed = iterator.key();
+            steppedOver.add(steps.stride());
             if (!steps.take(steps.stride())) {
                 stoppedAt = passed;
                 return;

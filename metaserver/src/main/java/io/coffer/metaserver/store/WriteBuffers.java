@@ -25,6 +25,12 @@ final class WriteBuffers implements AutoCloseable {
     /** How long a group keeps rows in memory alone that nobody adds to. */
     static final Duration IDLE = Duration.ofMinutes(5);
 
+    /** Deleted rows slow listings down until they are flushed and compacted. Stepping over this many costs about as much as a flush. */
+    static final long STEPS_BEFORE_FLUSH = 300_000;
+
+    /** The least time between two flushes for that reason, because each makes new files. */
+    static final Duration FLUSH_SPACING = Duration.ofSeconds(5);
+
     private final long bytes;
     private final WriteBufferManager manager;
     private final Map<GroupStore, Held> groups = new ConcurrentHashMap<>();
@@ -38,11 +44,13 @@ final class WriteBuffers implements AutoCloseable {
         AppliedIndex flushed;
         AppliedIndex seen;
         long seenNanos;
+        long flushedNanos;
 
         Held(AppliedIndex applied, long now) {
             flushed = applied;
             seen = applied;
             seenNanos = now;
+            flushedNanos = now;
         }
     }
 
@@ -100,7 +108,7 @@ final class WriteBuffers implements AutoCloseable {
         }
     }
 
-    /** Flushes what is idle, and what takes the room of others. */
+    /** Flushes the groups that are idle, have slow listings, or take the room of others. */
     void look(long now) {
         List<Usage> usages = groups.entrySet().stream()
                 .map(group -> new Usage(group.getKey(), group.getValue(), usage(group.getKey(), group.getValue(), now)))
@@ -109,7 +117,10 @@ final class WriteBuffers implements AutoCloseable {
         long all = usages.stream().mapToLong(Usage::bytes).sum();
         for (Usage usage : usages) {
             boolean idle = now - usage.held().seenNanos >= IDLE.toNanos();
-            if ((idle || all > bytes / 2) && flush(usage)) {
+            boolean slow = usage.store().steppedOver() >= STEPS_BEFORE_FLUSH
+                    && now - usage.held().flushedNanos >= FLUSH_SPACING.toNanos();
+            if ((idle || slow || all > bytes / 2) && flush(usage)) {
+                usage.held().flushedNanos = now;
                 all -= usage.bytes();
             }
         }

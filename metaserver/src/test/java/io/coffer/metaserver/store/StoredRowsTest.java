@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,8 @@ class StoredRowsTest {
     Path directory;
 
     private static StoredRows<byte[]> scan(RocksDB db, @Nullable Steps steps) {
-        return new StoredRows<>(db, db.getDefaultColumnFamily(), bytes -> bytes, new byte[0], null, null, steps);
+        return new StoredRows<>(
+                db, db.getDefaultColumnFamily(), bytes -> bytes, new byte[0], null, null, steps, new LongAdder());
     }
 
     private static void flush(RocksDB db, long number) throws RocksDBException {

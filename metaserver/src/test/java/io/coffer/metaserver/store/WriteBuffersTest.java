@@ -83,4 +83,25 @@ class WriteBuffersTest {
         resources.writeBuffers().look(System.nanoTime() + WriteBuffers.IDLE.toNanos());
         assertThat(idle.unflushedBytes()).isLessThan(10 * BODY_BYTES);
     }
+
+    @Test
+    void deletedRowsThatSlowListingsDownAreFlushed() {
+        GroupStore group = group();
+        Transaction tx = group.begin();
+        int deleted = 10_000;
+        for (int i = 0; i < deleted; i++) {
+            tx.delete(ContentRows.INLINE, Keys.number(i));
+        }
+        group.commit(tx, new AppliedIndex(1, 1));
+        long later = System.nanoTime() + WriteBuffers.FLUSH_SPACING.toNanos();
+        resources.writeBuffers().look(later);
+        assertThat(group.files()).isEmpty();
+
+        for (int i = 0; i < 2 * WriteBuffers.STEPS_BEFORE_FLUSH / deleted; i++) {
+            group.scan(ContentRows.INLINE, new byte[0], null, null, new Steps(2 * deleted))
+                    .close();
+        }
+        resources.writeBuffers().look(later);
+        assertThat(group.files()).isNotEmpty();
+    }
 }
