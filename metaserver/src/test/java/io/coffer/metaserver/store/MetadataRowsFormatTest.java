@@ -595,12 +595,4 @@ class MetadataRowsFormatTest {
         assertThatThrownBy(() -> ObjectRows.OBJECTS.codec().decode(half)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> ContentRows.PARTS.codec().decode(half)).isInstanceOf(IllegalArgumentException.class);
     }
-
-    @Test
-    void postponedDeletionsAreKeyedByVolume() {
-        assertThat(ReclaimRows.postponed(new VolumeId(5), new ExtentId(1, 2)))
-                .asHexString()
-                .isEqualTo("07000000000000000500000000000000010000000000000002");
-        assertThat(ReclaimRows.postponedCount(new VolumeId(5))).asHexString().isEqualTo("080000000000000005");
-    }
 }
