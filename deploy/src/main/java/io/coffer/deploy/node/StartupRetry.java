@@ -11,7 +11,7 @@ final class StartupRetry {
     /** A whole cluster may be starting on busy machines. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private static final Duration PAUSE = Duration.ofMillis(250);
+    private static final Duration PAUSE = Duration.ofMillis(100);
 
     private static final Logger LOG = LoggerFactory.getLogger(StartupRetry.class);
 

@@ -143,7 +143,7 @@ public final class Background implements Closeable, Measured {
                 Job.of(JobKind.BUCKET_RECOVERY, new BucketFinisher(calls, groups, clock), busy, pace.buckets()),
                 Job.of(JobKind.BUCKET_PURGE, purger, Pace.PURGE_PAUSE, pace.volumes())
                         .reporting(purger::progress),
-                Job.of(JobKind.VOLUME_CREATION, keeper, busy, pace.volumes()),
+                Job.of(JobKind.VOLUME_CREATION, keeper, () -> busy, () -> keeper.isAwaited() ? busy : pace.volumes()),
                 Job.of(
                         JobKind.VOLUME_DELETION,
                         new UnusedVolumes(calls, groups, policies, ticker),

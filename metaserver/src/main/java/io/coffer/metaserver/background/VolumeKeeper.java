@@ -31,6 +31,10 @@ import org.slf4j.LoggerFactory;
 final class VolumeKeeper implements Step {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeKeeper.class);
 
+    /** The passes after a cluster's first volume in which its other dataservers are expected. */
+    private static final int EAGER_PASSES = 50;
+
+    private int eagerPasses;
     private final Calls calls;
     private final Groups groups;
     private final Supplier<List<String>> policies;
@@ -53,13 +57,20 @@ final class VolumeKeeper implements Step {
         this.policies = policies;
     }
 
+    /** Whether the cluster is new, so that gateways are waiting for its first volumes. */
+    boolean isAwaited() {
+        return eagerPasses > 0;
+    }
+
     @Override
     public Progress run() throws MetadataUnavailableException, RefusedException, InterruptedException {
         if (!groups.leads(GroupId.SYSTEM)) {
+            eagerPasses = 0;
             return Progress.DONE;
         }
         Progress progress = Progress.DONE;
         ClusterMap map = calls.map();
+        eagerPasses = map.volumes().isEmpty() ? EAGER_PASSES : Math.max(0, eagerPasses - 1);
         List<ProtectionPolicy> configured = policies.get().stream()
                 .flatMap(name -> map.policy(name).stream())
                 .toList();

@@ -76,12 +76,14 @@ public final class HeartbeatSender implements Closeable {
         try {
             while (true) {
                 long began = System.nanoTime();
+                boolean awaitsTime = false;
                 try {
                     // An old one is worth nothing: the next one goes out in its place.
                     Heartbeat heartbeat = heartbeats.apply(clock.ownMillis());
                     long millis = client.heartbeat(heartbeat)
                             .get(2 * period, TimeUnit.MILLISECONDS)
                             .clusterMillis();
+                    awaitsTime = millis <= 0 && answered.getCount() > 0;
                     // None from a leader that doesn't know it yet.
                     if (millis > 0) {
                         clock.learn(millis);
@@ -95,7 +97,7 @@ public final class HeartbeatSender implements Closeable {
                     LOG.debug("a heartbeat was not taken", e);
                 }
                 long took = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
-                Thread.sleep(Math.max(period / 10, period - took));
+                Thread.sleep(Math.max(period / 10, awaitsTime ? 0 : period - took));
             }
         } catch (InterruptedException e) {
             // closed
