@@ -183,6 +183,20 @@
                   </arguments>
                 </configuration>
               </execution>
+              <execution>
+                <id>caches</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/src/main/package/make-caches</executable>
+                  <arguments>
+                    <argument>${project.build.directory}</argument>
+                    <argument>${project.build.outputTimestamp}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
           <plugin>

@@ -21,6 +21,7 @@
       <outputDirectory>conf</outputDirectory>
       <includes>
         <include>*.options</include>
+        <include>memory.sh</include>
       </includes>
     </fileSet>
     <fileSet>
@@ -77,10 +78,6 @@
     </fileSet>
   </fileSets>
   <files>
-    <file>
-      <source>${project.build.directory}/coffer.jar</source>
-      <outputDirectory>lib</outputDirectory>
-    </file>
     <file>
       <source>${project.basedir}/../LICENSE</source>
     </file>

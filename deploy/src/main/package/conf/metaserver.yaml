@@ -38,10 +38,6 @@ liveness:
   # When a process has been silent for so long, its data are rebuilt elsewhere.
   lost-after: 5m
 
-memory:
-  cache: 96 MiB
-  write-buffer: 48 MiB
-
 # Where traces of requests go, by OTLP over HTTP; without it nothing is traced.
 #tracing:
 #  endpoint: http://collector.example.org:4318

@@ -1,5 +1,6 @@
 package io.coffer.dataserver;
 
+import io.coffer.common.unit.MemoryBudget;
 import io.coffer.dataserver.background.MaintenanceRates;
 import io.coffer.dataserver.disk.DiskOptions;
 import io.coffer.dataserver.format.DataserverLimits;
@@ -12,11 +13,11 @@ import io.coffer.dataserver.format.DataserverLimits;
  */
 public record DataServerOptions(
         DiskOptions disk, long indexMemoryBytes, long bufferBytes, MaintenanceRates maintenance) {
-    private static final long DEFAULT_INDEX_MEMORY_BYTES = 64L << 20;
+    private static final long DEFAULT_INDEX_MEMORY_BYTES = MemoryBudget.PROCESS.cache(64L << 20);
 
     public static final DataServerOptions DEFAULT = new DataServerOptions(
             DiskOptions.DEFAULT,
             DEFAULT_INDEX_MEMORY_BYTES,
-            DataserverLimits.DEFAULT_BUFFER_BYTES,
+            MemoryBudget.PROCESS.buffers(DataserverLimits.DEFAULT_BUFFER_BYTES),
             MaintenanceRates.DEFAULT);
 }

@@ -3,19 +3,26 @@ package io.coffer.deploy;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.deploy.cli.admin.AdminClient;
-import io.coffer.deploy.cli.admin.AdminFailure;
 import io.coffer.deploy.cli.bench.UsualTraffic;
+import io.coffer.deploy.cli.cluster.LoopbackPorts;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 
 /**
  * A small cluster and a one-process store within this one process, under a little load. A JVM that watches it learns which classes
@@ -27,12 +34,14 @@ final class Rehearsal {
     private static final String SECRET_KEY = "training-secret-key-0123456789";
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final long POLL_MILLIS = 100;
-    private static final Duration CLUSTER_TRAFFIC = Duration.ofSeconds(1);
+    private static final int NODES = 4;
     private static final Duration STORE_TRAFFIC = Duration.ofSeconds(6);
 
     private final FileSystem directory;
     private final String path;
+    private final Set<Integer> ports = new HashSet<>();
     private final int metaserver;
+    private volatile boolean failed;
 
     private Rehearsal(String path) throws IOException {
         this.directory = RealFileSystem.at(path);
@@ -40,110 +49,173 @@ final class Rehearsal {
         this.metaserver = freePort();
     }
 
-    /** Needs a directory for it all, and then the command that starts {@code coffer} in another JVM, which learns what tools use. */
-    public static void main(String[] args) throws Exception {
-        new Rehearsal(args[0]).run(List.of(args).subList(1, args.length));
-        System.exit(0);
+    /** Needs a directory for it all, the seconds of traffic for the cluster, and then the command that starts {@code coffer} in another JVM, which learns what tools use. */
+    public static void main(String[] args) {
+        try {
+            new Rehearsal(args[0])
+                    .run(
+                            Duration.ofSeconds(Long.parseLong(args[1])),
+                            List.of(args).subList(2, args.length));
+        } catch (Exception e) {
+            System.err.println("the rehearsal failed: " + e);
+            // The servers would keep the process alive, and their shutdown hooks would report success.
+            Runtime.getRuntime().halt(1);
+        }
+        Runtime.getRuntime().halt(0);
     }
 
-    private void run(List<String> tool) throws Exception {
-        int admin = freePort();
-        start(
-                "metaserver",
-                "metaserver-1",
-                "",
-                admin,
-                "initialize: true\nfounding:\n  protection: replica-1\n" + listen("rpc", metaserver)
-                        + listen("raft", freePort()));
-        List<String> tokens = tokens(admin, "metaserver", "dataserver", "gateway");
-        start(
-                "metaserver",
-                "metaserver-2",
-                tokens.get(0),
-                freePort(),
-                listen("rpc", freePort()) + listen("raft", freePort()));
-        start(
-                "dataserver",
-                "dataserver-1",
-                tokens.get(1),
-                freePort(),
-                "disks: [\"" + path + "/disk\"]\n" + listen("chunks", freePort()));
-        int s3 = freePort();
-        start("gateway", "gateway-1", tokens.get(2), freePort(), listen("s3", s3));
-        bench(s3);
-        UsualTraffic.send("http://127.0.0.1:" + s3, ACCESS_KEY, SECRET_KEY, CLUSTER_TRAFFIC);
+    private void run(Duration clusterTraffic, List<String> tool) throws Exception {
+
         int store = freePort();
         int storeAdmin = freePort();
-        serve(
-                storeAdmin,
-                "server",
-                path + "/store",
-                "--s3",
-                "127.0.0.1:" + store,
-                "--admin",
-                "127.0.0.1:" + storeAdmin);
-        UsualTraffic.send("http://127.0.0.1:" + store, ACCESS_KEY, SECRET_KEY, STORE_TRAFFIC);
+        serve("server", path + "/store", "--s3", "127.0.0.1:" + store, "--admin", "127.0.0.1:" + storeAdmin);
+        awaitReady(storeAdmin);
+        bench(store);
+        UsualTraffic.READS.send(url(store), "usual-traffic", ACCESS_KEY, SECRET_KEY, STORE_TRAFFIC);
         List<String> command = new ArrayList<>(tool);
         command.addAll(List.of("admin", "--admin", "http://127.0.0.1:" + storeAdmin, "node", "list"));
         if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
             throw new IOException("the tool failed");
         }
+        cluster(clusterTraffic);
     }
 
-    private static String listen(String what, int port) {
-        return what + ":\n  address: 127.0.0.1:" + port + "\n";
+    /** Starts four nodes, and sends coded and replicated objects through all their gateways. */
+    private void cluster(Duration traffic) throws Exception {
+        int admin = freePort();
+        List<Integer> gateways = new ArrayList<>();
+        List<Integer> admins = new ArrayList<>();
+        for (int i = 0; i < NODES; i++) {
+            gateways.add(freePort());
+            admins.add(freePort());
+        }
+        startNode(
+                0,
+                gateways.getFirst(),
+                admins.getFirst(),
+                "initialize: true\nfounding.protection: ec-2+2\nfounding.bucket-groups: 1\n"
+                        + metaserver(metaserver, admin));
+        awaitReady(admin);
+        try (AdminClient client =
+                new AdminClient(URI.create(url(admin)), ACCESS_KEY, SECRET_KEY, Trust.SYSTEM, InstantSource.system())) {
+            for (int i = 1; i < NODES; i++) {
+                boolean votes = i < NODES - 1;
+                String token = client.post(Map.of("role", votes ? "metaserver" : "gateway"), "tokens")
+                        .path("token")
+                        .asString();
+                startNode(
+                        i,
+                        gateways.get(i),
+                        admins.get(i),
+                        "node.token: " + token + "\n"
+                                + (votes ? metaserver(freePort(), freePort()) : "roles: [gateway, dataserver]\n"));
+            }
+            for (int gateway : admins) {
+                awaitReady(gateway);
+            }
+            await(
+                    "both metadata groups have followers",
+                    () -> get(admin, "/metrics")
+                                    .orElse("")
+                                    .lines()
+                                    .filter(line -> line.matches("coffer_raft_members.* 3.0"))
+                                    .count()
+                            == 2);
+        }
+
+        send(gateways, "coded", traffic.dividedBy(2));
+        await(
+                "new buckets are replicated",
+                () -> Coffer.run("admin", "--admin", url(admin), "protection", "default", "replica-3") == 0);
+        send(gateways, "replicated", traffic.dividedBy(2));
     }
 
-    private void start(String role, String name, String token, int admin, String more) throws Exception {
-        String config =
-                "node:\n  name: " + name + "\n  location: site/rack/" + name + "\n  directory: \"" + path + "/" + name
-                        + "\"\n  metaservers: [\"127.0.0.1:" + metaserver + "\"]\n"
-                        + (token.isEmpty() ? "" : "  token: " + token + "\n")
-                        + listen("admin", admin) + more;
+    private static void send(List<Integer> gateways, String bucket, Duration duration) throws Exception {
+        List<Callable<Boolean>> clients = new ArrayList<>();
+        for (int port : gateways) {
+            clients.add(() -> {
+                UsualTraffic.WRITES.send(url(port), bucket + port, ACCESS_KEY, SECRET_KEY, duration);
+                return true;
+            });
+        }
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            for (Future<Boolean> client : threads.invokeAll(clients)) {
+                client.get();
+            }
+        }
+    }
+
+    private String metaserver(int rpc, int admin) throws IOException {
+        return address("rpc.address", rpc) + address("raft.address", freePort()) + address("metaserver.admin", admin);
+    }
+
+    private static String address(String key, int port) {
+        return key + ": 127.0.0.1:" + port + "\n";
+    }
+
+    private static String url(int port) {
+        return "http://127.0.0.1:" + port;
+    }
+
+    /** Its gateway does not read the files of the other nodes, which are on other hosts in a real cluster. */
+    private void startNode(int number, int s3, int admin, String more) throws IOException {
+        String name = "node-" + number;
+        String config = """
+        node.name: %1$s
+        node.location: site/rack/%1$s
+        node.directory: "%2$s/%1$s"
+        node.metaservers: ["127.0.0.1:%3$d"]
+        disks: ["%2$s/%1$s-disk"]
+        read-files: false
+        """.formatted(name, path, metaserver)
+                + address("s3.address", s3)
+                + address("admin.address", admin)
+                + address("chunks.address", freePort())
+                + address("dataserver.admin", freePort())
+                + more;
         directory.replace(name + ".yaml", config.getBytes(StandardCharsets.UTF_8));
-        serve(admin, role, "--config", path + "/" + name + ".yaml");
+        serve("node", "--config", path + "/" + name + ".yaml");
     }
 
-    /** Runs a command that doesn't end; returns when it is ready. */
-    private static void serve(int admin, String... command) throws Exception {
-        Thread.ofPlatform().daemon().start(() -> Coffer.run(command));
+    /** Starts a command that ends only if it fails. */
+    private void serve(String... command) {
+        Thread.ofPlatform().daemon().start(() -> {
+            Coffer.run(command);
+            failed = true;
+        });
+    }
+
+    private void awaitReady(int admin) throws IOException, InterruptedException {
+        await(url(admin) + " is ready", () -> get(admin, "/readyz").isPresent());
+    }
+
+    private void await(String event, BooleanSupplier happened) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!isReady(admin)) {
-            if (System.nanoTime() > deadline) {
-                throw new IOException(String.join(" ", command) + " isn't ready");
+        while (!happened.getAsBoolean()) {
+            if (failed || System.nanoTime() > deadline) {
+                throw new IOException("gave up waiting until " + event);
             }
             Thread.sleep(POLL_MILLIS);
         }
     }
 
-    private static boolean isReady(int admin) {
-        try {
-            URI.create("http://127.0.0.1:" + admin + "/readyz")
-                    .toURL()
-                    .openStream()
-                    .close();
-            return true;
+    private static Optional<String> get(int admin, String resource) {
+        try (InputStream body = URI.create(url(admin) + resource).toURL().openStream()) {
+            return Optional.of(new String(body.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
-            return false;
+            return Optional.empty();
         }
     }
 
-    private static List<String> tokens(int admin, String... roles) throws AdminFailure {
-        List<String> tokens = new ArrayList<>();
-        URI url = URI.create("http://127.0.0.1:" + admin);
-        try (AdminClient client = new AdminClient(url, ACCESS_KEY, SECRET_KEY, Trust.SYSTEM, InstantSource.system())) {
-            for (String role : roles) {
-                tokens.add(client.post(Map.of("role", role), "tokens")
-                        .path("token")
-                        .asString());
-            }
+    private static void require(String... command) throws IOException {
+        if (Coffer.run(command) != 0) {
+            throw new IOException("coffer " + command[0] + " failed");
         }
-        return tokens;
     }
 
     private static void bench(int s3) throws IOException {
         for (String workload : List.of("mixed", "list")) {
-            int exit = Coffer.run(
+            require(
                     "bench",
                     workload,
                     "--endpoint",
@@ -162,15 +234,10 @@ final class Rehearsal {
                     "0s",
                     "--operations",
                     "20");
-            if (exit != 0) {
-                throw new IOException("the load failed");
-            }
         }
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
+    private int freePort() throws IOException {
+        return LoopbackPorts.free(ports);
     }
 }

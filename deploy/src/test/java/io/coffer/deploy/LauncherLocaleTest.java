@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,9 @@ final class LauncherLocaleTest {
         script("runtime/bin/java", "#!/bin/sh\nlocale charmap\n");
         script(".mvn/find-jdk", "#!/bin/sh\necho '" + home.resolve("runtime") + "'\n");
         script("deploy/target/tool.options", "");
+        for (String directory : List.of("conf", "deploy/src/main/launcher")) {
+            script(directory + "/memory.sh", Files.readString(Path.of("src/main/launcher/memory.sh")));
+        }
         ProcessBuilder builder = new ProcessBuilder(launcher.toString()).redirectErrorStream(true);
         builder.environment().keySet().removeIf(key -> !key.equals("PATH"));
         builder.environment().put(variable, value);

@@ -192,6 +192,7 @@ public final class StoreProcess implements AutoCloseable {
         }
         List<String> command = new ArrayList<>();
         command.add(ProcessHandle.current().info().command().orElse("java"));
+        command.add("-Xmx512m");
         command.addAll(flags("jvm.options"));
         command.addAll(flags("server.options"));
         command.addAll(List.of(javaOptions.split(" ")));

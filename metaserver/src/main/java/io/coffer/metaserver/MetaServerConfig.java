@@ -2,6 +2,7 @@ package io.coffer.metaserver;
 
 import io.coffer.common.id.GroupId;
 import io.coffer.common.rpc.ClusterTls;
+import io.coffer.common.unit.MemoryBudget;
 import io.coffer.metaserver.command.BatchLimits;
 import io.coffer.metaserver.consensus.GroupSpec;
 import io.coffer.metaserver.consensus.RaftSettings;
@@ -27,8 +28,10 @@ public record MetaServerConfig(
         BatchLimits batches,
         long cacheBytes,
         long writeBufferBytes) {
-    private static final long CACHE_BYTES = 96L << 20;
-    private static final long WRITE_BUFFER_BYTES = 48L << 20;
+    public static final long CACHE_BYTES = MemoryBudget.PROCESS.cache(96L << 20);
+
+    /** It does not grow, because a flush must fit into the reserve of the disk. */
+    public static final long WRITE_BUFFER_BYTES = MemoryBudget.PROCESS.atMost(48L << 20);
 
     public MetaServerConfig {
         groups = List.copyOf(groups);

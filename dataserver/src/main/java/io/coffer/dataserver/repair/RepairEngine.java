@@ -9,6 +9,7 @@ import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
+import io.coffer.common.unit.MemoryBudget;
 import io.coffer.dataserver.background.SystemGroup;
 import io.coffer.dataserver.chunk.OwnChunks;
 import java.time.Duration;
@@ -32,8 +33,8 @@ public final class RepairEngine implements Measured {
     /** The unit in which a chunk is copied. */
     private static final int PIECE_BYTES = 256 << 10;
 
-    /** The buffers that all rebuilds share, 48 MiB: enough for 32 chunks of {@code ec-4+2} at a time, or 8 of the widest code. */
-    private static final int REBUILD_PIECES = 192;
+    /** The buffers that all rebuilds share, up to 48 MiB: enough for 32 chunks of {@code ec-4+2} at a time, or 8 of the widest code. */
+    private static final int REBUILD_PIECES = (int) MemoryBudget.PROCESS.atMost(192);
 
     /** The maximum number of concurrent copies. With a thread for each, copies from a hung node block no others. */
     static final int MAX_COPIES = MEMBERS_AT_A_TIME * Comparison.COPIES_AT_A_TIME + QueuedRepairs.AT_A_TIME;

@@ -1,5 +1,7 @@
 package io.coffer.dataserver.rpc;
 
+import io.coffer.common.chunk.wire.ChunkTransport;
+import io.coffer.common.unit.MemoryBudget;
 import java.time.Duration;
 
 /**
@@ -27,17 +29,16 @@ public record ChunkServerOptions(
         int threadsPerDisk,
         int eventLoops,
         Duration silence) {
-    private static final int MAX_EVENT_LOOPS = 4;
 
     public static final ChunkServerOptions DEFAULT = new ChunkServerOptions(
             1 << 20,
-            256L << 20,
-            128L << 20,
+            MemoryBudget.PROCESS.buffers(256L << 20),
+            MemoryBudget.PROCESS.buffers(128L << 20),
             8L << 20,
             4096,
             4096,
             16_384,
             8,
-            Math.min(MAX_EVENT_LOOPS, Runtime.getRuntime().availableProcessors()),
+            ChunkTransport.defaultEventLoops(),
             Duration.ofSeconds(10));
 }

@@ -77,6 +77,7 @@ public final class RoleCommands {
                 return WRONG_USAGE;
             }
             RemovedNodeExit removal = new RemovedNodeExit(() -> System.exit(RemovedNodeExit.EXIT_CODE));
+            ProcessLog.logResources();
             try (StopSignal signal = StopSignal.listen(() -> removal.isTold() ? RemovedNodeExit.EXIT_CODE : DONE)) {
                 P process = start(config, new ProcessEnvironment(environment, WallClock.SYSTEM, removal));
                 signal.ends(process::close);

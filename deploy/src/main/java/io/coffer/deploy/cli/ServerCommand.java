@@ -3,6 +3,7 @@ package io.coffer.deploy.cli;
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
+import io.coffer.common.unit.MemoryBudget;
 import io.coffer.deploy.config.MinioConventions;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.SecretVariable;
@@ -49,6 +50,7 @@ public final class ServerCommand implements Callable<Integer> {
             RootCredentials.ACCESS_VARIABLE + SecretVariable.FILE,
             RootCredentials.SECRET_VARIABLE,
             RootCredentials.SECRET_VARIABLE + SecretVariable.FILE,
+            MemoryBudget.VARIABLE,
             "COFFER_ADMIN",
             "COFFER_ACCESS_KEY",
             "COFFER_ACCESS_KEY" + SecretVariable.FILE,
@@ -102,6 +104,7 @@ public final class ServerCommand implements Callable<Integer> {
             System.err.println("coffer: " + e.getMessage());
             return WRONG_USAGE;
         }
+        ProcessLog.logResources();
         try (StopSignal signal = StopSignal.listen(() -> DONE)) {
             return serve(config, environment, signal);
         } catch (StartException e) {

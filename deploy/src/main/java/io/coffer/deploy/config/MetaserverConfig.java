@@ -7,10 +7,12 @@ import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.access.federation.FederationSettings;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.SwitchKeys;
+import io.coffer.metaserver.MetaServerConfig;
 import io.coffer.metaserver.background.BackupRetention;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -70,7 +72,7 @@ public record MetaserverConfig(
                 DataSize.ofBytes(0),
                 ServerConfig.Storage.DEFAULT.packAfter(),
                 new ServerConfig.Metadata(),
-                new ServerConfig.Memory(DataSize.parse("4 MiB")),
+                new ServerConfig.Memory(Optional.of(DataSize.parse("4 MiB"))),
                 new CacheConfig(),
                 new ServerConfig.Encryption(),
                 audit,
@@ -127,12 +129,22 @@ public record MetaserverConfig(
     /**
      * Memory outside the heap.
      *
-     * @param cache memory outside the heap for metadata blocks and the bodies of small objects
-     * @param writeBuffer the part of {@code memory.cache} for rows that are not yet flushed to table files
+     * @param cache memory outside the heap for metadata blocks and the bodies of small objects. Empty means a share of the memory budget. See docs/deploy/sizing.md#memory
+     * @param writeBuffer the part of {@code memory.cache} for rows that are not yet flushed to table files. Empty means up to 48 MiB
      */
-    public record Memory(DataSize cache, DataSize writeBuffer) {
+    public record Memory(Optional<DataSize> cache, Optional<DataSize> writeBuffer) {
         public Memory() {
-            this(DataSize.parse("96 MiB"), DataSize.parse("48 MiB"));
+            this(Optional.empty(), Optional.empty());
+        }
+
+        public long cacheBytes() {
+            return cache.map(DataSize::bytes)
+                    .orElseGet(() -> Math.max(MetaServerConfig.CACHE_BYTES, 2 * writeBufferBytes()));
+        }
+
+        public long writeBufferBytes() {
+            long half = cache.map(DataSize::bytes).orElse(MetaServerConfig.CACHE_BYTES) / 2;
+            return writeBuffer.map(DataSize::bytes).orElse(Math.min(MetaServerConfig.WRITE_BUFFER_BYTES, half));
         }
     }
 }

@@ -5,6 +5,7 @@ import io.coffer.common.config.HostPort;
 import io.coffer.common.config.KeysOf;
 import io.coffer.common.lifecycle.LifecycleDay;
 import io.coffer.common.unit.DataSize;
+import io.coffer.common.unit.MemoryBudget;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.access.auth.AuthSettings;
 import io.coffer.gateway.access.browser.ConsoleSettings;
@@ -24,6 +25,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -355,11 +357,15 @@ public record ServerConfig(
     /**
      * Limits of memory outside the heap.
      *
-     * @param buffers memory outside the heap for object data on its way to clients. See docs/deploy/configure.md#memory
+     * @param buffers memory outside the heap for object data on its way to clients. Empty means a share of the memory budget. See docs/deploy/sizing.md#memory
      */
-    public record Memory(DataSize buffers) {
+    public record Memory(Optional<DataSize> buffers) {
         public Memory() {
-            this(DataSize.parse("64 MiB"));
+            this(Optional.empty());
+        }
+
+        public long bufferBytes() {
+            return buffers.map(DataSize::bytes).orElse(MemoryBudget.PROCESS.buffers(64L << 20));
         }
     }
 

@@ -313,8 +313,8 @@ public final class MetaserverProcess implements RoleProcess {
                                 : List.of(),
                         config.recovery().raft(),
                         BatchLimits.DEFAULTS,
-                        config.memory().cache().bytes(),
-                        config.memory().writeBuffer().bytes()),
+                        config.memory().cacheBytes(),
+                        config.memory().writeBufferBytes()),
                 metadata,
                 node.clock(),
                 Ticker.SYSTEM);

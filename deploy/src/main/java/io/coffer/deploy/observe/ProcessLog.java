@@ -1,5 +1,6 @@
 package io.coffer.deploy.observe;
 
+import io.coffer.common.unit.MemoryBudget;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
@@ -9,6 +10,16 @@ public final class ProcessLog {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessLog.class);
 
     private ProcessLog() {}
+
+    /** Tells the limits that the launcher has chosen. */
+    public static void logResources() {
+        LOG.info(
+                "memory budget {} MiB ({} overrides it), heap up to {} MiB, {} processors",
+                MemoryBudget.PROCESS.bytes() >> 20,
+                MemoryBudget.VARIABLE,
+                Runtime.getRuntime().maxMemory() >> 20,
+                Runtime.getRuntime().availableProcessors());
+    }
 
     /** From here on the log has what libraries say to the JDK's logging, and exceptions that end a thread. Running out of memory ends the process. */
     public static void takeOver() {

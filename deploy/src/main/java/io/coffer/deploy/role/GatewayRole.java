@@ -80,7 +80,7 @@ public final class GatewayRole {
         this.home = parts.home();
         this.relay = parts.relay();
         this.buffers = BufferPool.ofTotalBytes(
-                BufferPool.DEFAULT_BUFFER_BYTES, settings.memory().buffers().bytes());
+                BufferPool.DEFAULT_BUFFER_BYTES, settings.memory().bufferBytes());
         InstantSource clock = context.clock() instanceof InstantSource source ? source : context.clock()::now;
         AuditTrail audit = context.resources()
                 .add(AuditDestinations.start(settings.audit(), settings.outbound(), settings.name(), home, clock));

@@ -58,6 +58,18 @@ final class CombinedConfigTest {
                 .containsOnly(Duration.ofDays(3));
     }
 
+    @Test
+    void memorySettingsWinOverTheBudgetAndFitTogether() throws Exception {
+        CombinedConfig config = load("memory: {buffers: 5 MiB, cache: 20 MiB}\ncache.memory: 0 B");
+
+        assertThat(config.gateway().memory().bufferBytes()).isEqualTo(5 << 20);
+        assertThat(config.gateway().cache().settings().memoryBytes()).isZero();
+        assertThat(config.metaserver().memory().cacheBytes()).isEqualTo(20 << 20);
+        assertThat(config.metaserver().memory().writeBufferBytes()).isEqualTo(10 << 20);
+        assertThat(load("memory.write-buffer: 200 MiB").metaserver().memory().cacheBytes())
+                .isEqualTo(400 << 20);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

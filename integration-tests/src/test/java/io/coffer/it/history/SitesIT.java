@@ -158,7 +158,8 @@ class SitesIT {
                 String name = role + "-" + number;
                 Map<String, String> own = new HashMap<>();
                 own.put("COFFER_NODE_LOCATION", SITES.get(number - 1) + "/rack/" + name);
-                own.put("COFFER_JAVA_OPTS", "-Xmx" + MEMORY_MIB + "m");
+                own.put("COFFER_JAVA_OPTS", "-Xmx" + MEMORY_MIB + "m -XX:MaxDirectMemorySize=" + MEMORY_MIB + "m");
+                own.put("COFFER_MEMORY", "2GiB");
                 if (role.equals("dataserver")) {
                     own.put(
                             "COFFER_DISKS",

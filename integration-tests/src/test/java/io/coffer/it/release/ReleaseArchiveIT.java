@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -55,6 +57,20 @@ class ReleaseArchiveIT {
             assertServes(server);
             assertThat(server.stop()).isZero();
         }
+    }
+
+    /** With this flag the JVM refuses to start unless the cache fits. */
+    @ParameterizedTest
+    @ValueSource(strings = {"512MiB", "256GiB"})
+    void itsClassCachesFitWhereverItIsUnpacked(String memory) throws Exception {
+        Release release = Release.unpack(temp);
+        Map<String, String> strict =
+                Map.of("COFFER_MEMORY", memory, "COFFER_JAVA_OPTS", "-XX:AOTMode=on -Xlog:class+load");
+
+        assertThat(release.output(strict, "node", "--help"))
+                .contains(
+                        "RemoteChunkWriter source: shared objects file", "GrpcLogAppender source: shared objects file");
+        assertThat(release.output(strict, "admin", "--help")).contains("AdminClient source: shared objects file");
     }
 
     @Test

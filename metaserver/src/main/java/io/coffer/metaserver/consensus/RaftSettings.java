@@ -1,5 +1,6 @@
 package io.coffer.metaserver.consensus;
 
+import io.coffer.common.unit.MemoryBudget;
 import java.time.Duration;
 import java.util.List;
 
@@ -35,7 +36,15 @@ public record RaftSettings(
     private static final Duration ABSENCE = Duration.ofMinutes(5);
 
     public static final RaftSettings DEFAULTS = new RaftSettings(
-            Duration.ofMillis(700), Duration.ofMillis(1400), true, 16L << 20, 256L << 10, 128L << 20, 200_000, 4096);
+            Duration.ofMillis(700),
+            Duration.ofMillis(1400),
+            true,
+            // The heap holds the last segments of each group.
+            Math.max(4L << 20, MemoryBudget.PROCESS.atMost(16L << 20)),
+            256L << 10,
+            128L << 20,
+            200_000,
+            4096);
 
     /** With the usual patience for members that don't answer. */
     public RaftSettings(

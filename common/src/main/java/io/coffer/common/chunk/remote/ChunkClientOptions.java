@@ -1,5 +1,6 @@
 package io.coffer.common.chunk.remote;
 
+import io.coffer.common.chunk.wire.ChunkTransport;
 import java.time.Duration;
 
 /**
@@ -20,14 +21,13 @@ public record ChunkClientOptions(
         int bulkConnections,
         int eventLoops,
         boolean readsFiles) {
-    private static final int MAX_EVENT_LOOPS = 4;
 
     public static final ChunkClientOptions DEFAULT = new ChunkClientOptions(
             Duration.ofSeconds(5),
             Duration.ofSeconds(15),
             Duration.ofSeconds(30),
             2,
-            Math.min(MAX_EVENT_LOOPS, Runtime.getRuntime().availableProcessors()),
+            ChunkTransport.defaultEventLoops(),
             false);
 
     public ChunkClientOptions {

@@ -28,6 +28,12 @@ public record ChunkTransport(Class<? extends Channel> client, Class<? extends Se
     /** The allocator of direct buffers for bodies and frames, shared by all connections of a process. */
     public static final PooledByteBufAllocator ALLOCATOR = PooledByteBufAllocator.DEFAULT;
 
+    /** One event loop for each processor up to four, and a quarter of the processors on larger hosts. */
+    public static int defaultEventLoops() {
+        int processors = Runtime.getRuntime().availableProcessors();
+        return Math.max(Math.min(processors, 4), processors / 4);
+    }
+
     public EventLoopGroup eventLoops(int threads, ThreadFactory factory) {
         return new MultiThreadIoEventLoopGroup(
                 threads,

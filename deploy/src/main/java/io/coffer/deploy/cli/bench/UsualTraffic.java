@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * What servers are asked most often, for the training run of the class cache: PUT, GET, HEAD and DELETE of small and large objects, in every
@@ -15,41 +16,56 @@ import java.util.List;
  * the profiles of the JDK's methods, to the server and its compilers.
  */
 public final class UsualTraffic {
-    private static final String BUCKET = "/usual-traffic";
 
     /** An object that is stored with its metadata, one in a small extent, and one of many pieces. */
-    private static final List<Kind> KINDS =
-            List.of(new Kind(4 << 10, 200), new Kind(20 << 10, 40), new Kind(1200 << 10, 1));
+    public static final UsualTraffic READS =
+            new UsualTraffic(new Kind(4 << 10, 200), new Kind(20 << 10, 40), new Kind(1200 << 10, 1));
+
+    /** The same objects with few reads, because most of a cluster's code serves writes. */
+    public static final UsualTraffic WRITES =
+            new UsualTraffic(new Kind(4 << 10, 8), new Kind(20 << 10, 3), new Kind(1200 << 10, 1));
+
+    /** The additional time for the last round. */
+    private static final Duration GRACE = Duration.ofSeconds(20);
+
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private final List<Kind> kinds;
 
     /** Objects of one size, and how often each is read before it is deleted. */
     private record Kind(int bytes, int reads) {}
 
-    private UsualTraffic() {}
+    private UsualTraffic(Kind... kinds) {
+        this.kinds = List.of(kinds);
+    }
 
-    /** Sends each request at least once, and goes on for the given time. Fails if one of them is refused. */
-    public static void send(String url, String accessKey, String secretKey, Duration duration) throws IOException {
+    /** Sends rounds of all requests for the given time. Fails if one of them is refused as wrong. */
+    public void send(String url, String bucket, String accessKey, String secretKey, Duration duration)
+            throws IOException {
         Endpoint endpoint = Endpoint.parse(url);
         PreparedRequests requests = new PreparedRequests(
                 endpoint,
                 new BenchSettings.Credentials(accessKey, secretKey),
                 InstantSource.system().instant());
-        List<Request> round = round(requests);
+        List<Request> round = round(requests, bucket);
         try (S3Connection connection = new S3Connection(endpoint, false, true)) {
-            send(connection, requests.of("PUT", BUCKET, Form.HASHED_BODY));
+
             long end = System.nanoTime() + duration.toNanos();
+            long deadline = end + GRACE.toNanos();
+            boolean inTime = send(connection, requests.of("PUT", "/" + bucket, Form.HASHED_BODY), deadline);
             do {
                 for (Request request : round) {
-                    send(connection, request);
+                    inTime = inTime && send(connection, request, deadline);
                 }
             } while (System.nanoTime() - end < 0);
         }
     }
 
-    private static List<Request> round(PreparedRequests requests) {
+    private List<Request> round(PreparedRequests requests, String bucket) {
         List<Request> round = new ArrayList<>();
         for (Form form : Form.values()) {
-            for (Kind kind : KINDS) {
-                String path = BUCKET + "/" + form + "/object-" + kind.bytes();
+            for (Kind kind : kinds) {
+                String path = "/" + bucket + "/" + form + "/object-" + kind.bytes();
                 round.add(requests.of("PUT", path, form, new byte[kind.bytes()]));
                 round.add(requests.of("HEAD", path, form));
                 round.addAll(Collections.nCopies(kind.reads(), requests.of("GET", path, form)));
@@ -59,16 +75,30 @@ public final class UsualTraffic {
         return round;
     }
 
-    private static void send(S3Connection connection, Request request) throws IOException {
+    /** Returns false if the server is unavailable until the deadline, as a cluster in one process of a busy machine can be. */
+    private static boolean send(S3Connection connection, Request request, long deadline) throws IOException {
+        while (System.nanoTime() - deadline < 0) {
+            if (attempt(connection, request)) {
+                return true;
+            }
+            connection.close();
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+        return false;
+    }
+
+    private static boolean attempt(S3Connection connection, Request request) throws IOException {
         S3Connection.Response response = connection.exchange(
                 request.head(),
                 request.body().length,
                 (target, offset) -> target.put(request.body(), (int) offset, target.remaining()),
                 _ -> {},
                 request.head().startsWith("HEAD"));
-        if (!response.ok()) {
+        // A conflict is left by an earlier attempt to create the bucket.
+        if (!response.ok() && response.status() != 503 && response.status() != 409) {
             throw new IOException("HTTP " + response.status() + " for "
                     + request.head().lines().findFirst().orElseThrow());
         }
+        return response.ok();
     }
 }

@@ -7,14 +7,13 @@ import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.unit.MemoryBudget;
 import io.coffer.deploy.backup.RestoreSource;
 import io.coffer.deploy.cli.admin.AdminFailure;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.node.ClusterRestore;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
-import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -39,12 +37,6 @@ final class LocalCluster implements AutoCloseable {
     /** What is on a node takes as long to move as it is large. */
     private static final Duration EMPTY_TIMEOUT = Duration.ofMinutes(30);
 
-    private static final int FIRST_PORT = 12_000;
-
-    /** Linux' first ephemeral port, unless told otherwise. */
-    private static final int FIRST_SYSTEM_PORT = 32_768;
-
-    private static final int PORT_TRIES = 1000;
     private static final int MAX_PORT = 65_535;
 
     private final FileSystem directory;
@@ -275,33 +267,9 @@ final class LocalCluster implements AutoCloseable {
         for (int i = 0; i < 2 * size.gateways(); i++) {
             taken.add(size.s3Port() + i);
         }
-        ClusterLayout made = ClusterLayout.of(size, () -> freePort(taken));
+        ClusterLayout made = ClusterLayout.of(size, () -> LoopbackPorts.free(taken));
         made.write(directory);
         return made;
-    }
-
-    /**
-     * Not one that the system would choose: those also go to connections, and one of these could have it just when a process
-     * that was killed is started again.
-     */
-    private static int freePort(Set<Integer> taken) throws IOException {
-        Random random = new SecureRandom();
-        for (int tries = 0; tries < PORT_TRIES; tries++) {
-            int port = random.nextInt(FIRST_PORT, FIRST_SYSTEM_PORT);
-            if (!taken.contains(port) && isFree(port)) {
-                taken.add(port);
-                return port;
-            }
-        }
-        throw new IOException("there is no free port from " + FIRST_PORT + " to " + (FIRST_SYSTEM_PORT - 1));
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     /** Stops everything: gateways first, so that they still find what they need for the requests in flight. */
@@ -362,7 +330,7 @@ final class LocalCluster implements AutoCloseable {
         ClusterNode added = before.next(
                 freeName(before, role),
                 role,
-                role == Node.Role.GATEWAY ? behindGateways(before, taken) : () -> freePort(taken));
+                role == Node.Role.GATEWAY ? behindGateways(before, taken) : () -> LoopbackPorts.free(taken));
         try (Membership members = new Membership(asked, root)) {
             ClusterLayout after = before.with(added);
             NodeFiles files = new NodeFiles(directory, path, after);
@@ -383,9 +351,10 @@ final class LocalCluster implements AutoCloseable {
                 .mapToInt(gateway -> HostPort.parse(gateway.adminAddress()).port())
                 .max()
                 .orElse(0);
-        boolean free = last > 0 && last + 2 <= MAX_PORT && isFree(last + 1) && isFree(last + 2);
+        boolean free =
+                last > 0 && last + 2 <= MAX_PORT && LoopbackPorts.isFree(last + 1) && LoopbackPorts.isFree(last + 2);
         PrimitiveIterator.OfInt next = IntStream.of(last + 1, last + 2).iterator();
-        return free ? next::nextInt : () -> freePort(taken);
+        return free ? next::nextInt : () -> LoopbackPorts.free(taken);
     }
 
     /**
@@ -465,7 +434,8 @@ final class LocalCluster implements AutoCloseable {
                 .orElseThrow(() -> new StartException("there is no cluster in " + path + ": start one"));
     }
 
-    private NodeProcess process(ClusterNode node) {
-        return new NodeProcess(node, directory.subdirectory(node.name()), path + "/" + node.name(), launcher);
+    private NodeProcess process(ClusterNode node) throws IOException, StartException {
+        MemoryBudget share = MemoryBudget.PROCESS.dividedBy(layout().nodes().size());
+        return new NodeProcess(node, directory.subdirectory(node.name()), path + "/" + node.name(), launcher, share);
     }
 }

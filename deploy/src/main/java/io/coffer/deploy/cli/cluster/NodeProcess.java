@@ -1,6 +1,7 @@
 package io.coffer.deploy.cli.cluster;
 
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.unit.MemoryBudget;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.node.RemovedNodeExit;
 import java.io.File;
@@ -42,6 +43,7 @@ final class NodeProcess {
     private final FileSystem directory;
     private final String path;
     private final String launcher;
+    private final MemoryBudget memory;
 
     /** What {@link #start} started. */
     private @Nullable Process started;
@@ -51,7 +53,8 @@ final class NodeProcess {
      * @param path where that is on this host
      * @param launcher the program {@code coffer}
      */
-    NodeProcess(ClusterNode node, FileSystem directory, String path, String launcher) {
+    NodeProcess(ClusterNode node, FileSystem directory, String path, String launcher, MemoryBudget memory) {
+        this.memory = memory;
         this.node = node;
         this.directory = directory;
         this.path = path;
@@ -105,6 +108,7 @@ final class NodeProcess {
             RoleVariables.narrow(builder.environment(), node.role());
         }
         builder.environment().putAll(environment);
+        builder.environment().put(MemoryBudget.VARIABLE, (memory.bytes() >> 20) + "MiB");
         builder.redirectInput(new File("/dev/null"));
         builder.redirectErrorStream(true);
         builder.redirectOutput(new File(path, LOG));

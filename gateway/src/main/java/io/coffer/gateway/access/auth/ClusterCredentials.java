@@ -6,6 +6,7 @@ import io.coffer.common.metadata.identity.IdentityChangesReply;
 import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.Session;
+import io.coffer.common.unit.MemoryBudget;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.PolicyCounts;
 import io.coffer.gateway.access.share.Turns;
@@ -57,7 +58,7 @@ public final class ClusterCredentials implements CredentialSource {
     static final int MAX_REMEMBERED = 10_000;
 
     /** The memory for known keys and sessions: some 15,000 with short policies. Beyond it, the tenant that holds most loses its oldest. */
-    static final long MAX_BYTES = 48L << 20;
+    static final long MAX_BYTES = MemoryBudget.PROCESS.atMost(48L << 20);
 
     /** Entries that are unused for this long are dropped, so that an idle gateway stops polling. */
     private static final long IDLE_MILLIS = Duration.ofMinutes(30).toMillis();

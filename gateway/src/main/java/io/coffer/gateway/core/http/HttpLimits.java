@@ -1,5 +1,6 @@
 package io.coffer.gateway.core.http;
 
+import io.coffer.common.unit.MemoryBudget;
 import java.time.Duration;
 
 /**
@@ -9,14 +10,14 @@ import java.time.Duration;
  * @param idle how long a connection may wait between two requests
  */
 public record HttpLimits(int maxConnections, Duration idle, Head head, Body body, Response response) {
-    /** For a process of 512 MiB heap: at most 64 MiB of request bodies wait in direct memory. */
+    /** Request bodies wait in direct memory. */
     public static final HttpLimits DEFAULT = new HttpLimits(
             4096,
             Duration.ofSeconds(75),
             new Head(16 * 1024, 32 * 1024, 200, Duration.ofSeconds(20)),
             new Body(
                     1024 * 1024,
-                    64L << 20,
+                    MemoryBudget.PROCESS.buffers(64L << 20),
                     Duration.ofSeconds(30),
                     1024,
                     Duration.ofSeconds(30),

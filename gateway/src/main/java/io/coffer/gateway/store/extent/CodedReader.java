@@ -8,6 +8,7 @@ import io.coffer.common.erasure.Striping;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.unit.MemoryBudget;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.Hedging;
 import io.coffer.gateway.store.placement.ReadOrder;
@@ -32,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * first, and the buffers for a reconstruction are acquired all at once.
  */
 final class CodedReader {
-    /** Buffers for the sources of rebuilds, 32 MiB: further rebuilds wait for their turn. */
-    private static final int CELLS = 128;
+    /** Buffers for the sources of rebuilds: further rebuilds wait for their turn. */
+    private static final int CELLS = (int) Math.max(2 * ProtectionScheme.MAX_DATA, MemoryBudget.PROCESS.buffers(128));
 
     /** A rebuild costs several reads, so a member is given this long at least, and several times what most reads take. */
     private static final Duration LEAST_PATIENCE = Duration.ofMillis(100);

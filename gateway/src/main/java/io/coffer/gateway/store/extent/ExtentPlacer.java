@@ -14,6 +14,7 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.metadata.cluster.MissedWrite;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.unit.MemoryBudget;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.DegradedWrites;
 import io.coffer.gateway.store.placement.VolumePlacement;
@@ -39,8 +40,8 @@ public final class ExtentPlacer {
     /** The free part that each disk of a temporarily replicated extent must have while another disk is full. */
     private static final double MIN_FREE_FOR_STAND_INS = 0.1;
 
-    /** Cells of parity that is being computed, 64 MiB. Slow uploads may hold them all; further extents are kept as copies meanwhile. */
-    private static final int PARITY_CELLS = 256;
+    /** Cells of parity that is being computed. Slow uploads may hold them all; further extents are kept as copies meanwhile. */
+    private static final int PARITY_CELLS = (int) MemoryBudget.PROCESS.buffers(256);
 
     private final BufferPool parityCells = BufferPool.ofCount(Striping.CELL_BYTES, PARITY_CELLS);
     private final ChunkPlaces places;

@@ -2,6 +2,7 @@ package io.coffer.gateway.store.extent;
 
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.unit.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +16,8 @@ final class RetryBudget {
     /** Short extents have their own buffers, so that many more of them can be kept. */
     private static final int SHORT_BYTES = 64 << 10;
 
-    private final BufferPool forShort = BufferPool.ofCount(SHORT_BYTES, 512);
-    private final BufferPool forLong = BufferPool.ofCount(PER_EXTENT, 64);
+    private final BufferPool forShort = BufferPool.ofCount(SHORT_BYTES, (int) MemoryBudget.PROCESS.buffers(512));
+    private final BufferPool forLong = BufferPool.ofCount(PER_EXTENT, (int) MemoryBudget.PROCESS.buffers(64));
 
     /** Returns a buffer for the extent or its first bytes, or null if none is free. */
     @Nullable

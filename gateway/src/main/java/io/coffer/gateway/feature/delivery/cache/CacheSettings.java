@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.delivery.cache;
 
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.unit.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param disk the directory of the cache; null for none
  */
 public record CacheSettings(long memoryBytes, @Nullable FileSystem disk, long diskBytes) {
-    public static final CacheSettings DEFAULT = new CacheSettings(128L << 20, null, 0);
+    public static final CacheSettings DEFAULT = new CacheSettings(MemoryBudget.PROCESS.cache(128L << 20), null, 0);
 
     /** Room for a few blocks on their way from the disk to clients. */
     public static final long LEAST_MEMORY_FOR_DISK = 8L * BlockId.BYTES;

@@ -1,0 +1,63 @@
+# Chooses the memory budget of a process, and the JVM's limits within it. The launchers read this file; MemoryBudget divides the rest.
+
+# Lowers $budget to the limits of a control group and its ancestors. limit_by_group MOUNT GROUP FILE
+limit_by_group() {
+  group=${2%/}
+  while :; do
+    if [ -r "$1$group/$3" ] && read -r limit < "$1$group/$3"; then
+      case $limit in
+        "" | *[!0-9]* | ???????????????????*) ;; # unlimited
+        *) budget=$((limit / 1048576 < budget ? limit / 1048576 : budget)) ;;
+      esac
+    fi
+    case $group in
+      */*) group=${group%/*} ;;
+      *) return 0 ;;
+    esac
+  done
+}
+
+# Sets $budget, in MiB, from the host and the container. detect_budget COMMAND ROOT
+detect_budget() {
+  if [ -r "$2/proc/meminfo" ]; then
+    read -r _ budget _ < "$2/proc/meminfo"
+    budget=$((budget / 1024))
+  else
+    budget=$(($(/usr/sbin/sysctl -n hw.memsize 2> /dev/null || echo 6442450944) / 1048576))
+  fi
+  case $1 in
+    gateway | metaserver | dataserver) budget=$((budget / 3)) ;; # the other two may run beside it
+  esac
+  [ -r "$2/proc/self/cgroup" ] || return 0
+  while IFS=: read -r _ controllers own; do
+    case ,$controllers, in
+      ,,) limit_by_group "$2/sys/fs/cgroup" "$own" memory.max ;;
+      *,memory,*) limit_by_group "$2/sys/fs/cgroup/memory" "$own" memory.limit_in_bytes ;;
+    esac
+  done < "$2/proc/self/cgroup"
+}
+
+# Sets $budget, in MiB, from COFFER_MEMORY.
+parse_budget() {
+  budget=${COFFER_MEMORY%%[!0-9]*}
+  unit=${COFFER_MEMORY#"$budget"}
+  case $budget:${unit# } in
+    :* | 0* | ????????*:*) budget=0 ;;
+    *:MiB | *:Mi) ;;
+    *:GiB | *:Gi) budget=$((budget * 1024)) ;;
+    *) budget=0 ;;
+  esac
+  [ "$budget" -ge 512 ] || {
+    printf "coffer: COFFER_MEMORY must be a whole number of MiB or GiB, and at least 512 MiB, not '%s'\n" "$COFFER_MEMORY" >&2
+    exit 2
+  }
+}
+
+# Sets $memory_flags. ROOT precedes the paths of the kernel's files, for tests. choose_memory COMMAND [ROOT]
+choose_memory() {
+  if [ -n "${COFFER_MEMORY-}" ]; then parse_budget; else detect_budget "$1" "${2-}"; fi
+  budget=$((budget > 512 ? budget : 512))
+  # The class cache fits only heaps below 32 GiB.
+  heap=$((budget < 1536 ? budget / 3 : budget < 4096 ? 512 : budget < 131072 ? budget / 8 : 16384))
+  memory_flags="-Dcoffer.memory=$((budget * 1048576)) -Xmx${heap}m -XX:MaxDirectMemorySize=$((budget > 1024 ? budget / 2 : 512))m"
+}

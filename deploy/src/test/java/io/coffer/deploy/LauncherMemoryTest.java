@@ -1,0 +1,74 @@
+package io.coffer.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The launcher's choice of memory, on imitated files of the kernel. */
+final class LauncherMemoryTest {
+    @TempDir
+    private Path root;
+
+    @ParameterizedTest
+    @CsvSource({
+        "node, 262144, max, '', 262144, 16384",
+        "gateway, 24576, max, '', 8192, 1024",
+        "server, 262144, 536870912, '', 512, 170",
+        "dataserver, 262144, 2147483648, '', 2048, 512",
+        "gateway, 2048, 536870912, 16 GiB, 16384, 2048",
+        "server, 2048, max, 768MiB, 768, 256"
+    })
+    void theBudgetFollowsTheHostTheContainerAndTheVariable(
+            String command, long hostMiB, String limit, String variable, long budgetMiB, long heapMiB)
+            throws Exception {
+        write("proc/meminfo", "MemTotal: " + (hostMiB << 10) + " kB");
+        write("proc/self/cgroup", "0::/slice/unit");
+        write("sys/fs/cgroup/slice/unit/memory.max", "max");
+        write("sys/fs/cgroup/slice/memory.max", limit);
+
+        assertThat(choose(command, variable, 0))
+                .startsWith("-Dcoffer.memory=" + (budgetMiB << 20) + " -Xmx" + heapMiB + "m ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"805306368, 256", "9223372036854771712, 1024"})
+    void controlGroupsOfVersionOneCount(String limit, long heapMiB) throws Exception {
+        write("proc/meminfo", "MemTotal: 8388608 kB");
+        write("proc/self/cgroup", "5:cpu:/\n4:memory:/docker/id");
+        write("sys/fs/cgroup/memory/memory.limit_in_bytes", limit);
+
+        assertThat(choose("server", "", 0)).contains("-Xmx" + heapMiB + "m ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"much", "4", "4g", "1.5GiB", "08GiB", "100MiB", "-1GiB", "99999999999999999999GiB"})
+    void aWrongBudgetIsRefused(String variable) throws Exception {
+        assertThat(choose("server", variable, 2)).contains("COFFER_MEMORY must be", variable);
+    }
+
+    private void write(String file, String text) throws IOException {
+        Files.createDirectories(root.resolve(file).getParent());
+        Files.writeString(root.resolve(file), text + "\n");
+    }
+
+    private String choose(String command, String variable, int exitCode) throws Exception {
+        ProcessBuilder shell = new ProcessBuilder(
+                "sh",
+                "-euc",
+                ". src/main/launcher/memory.sh; choose_memory \"$0\" \"$1\"; echo $memory_flags",
+                command,
+                root.toString());
+        shell.environment().put("COFFER_MEMORY", variable);
+        Process process = shell.redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
+        return output;
+    }
+}
