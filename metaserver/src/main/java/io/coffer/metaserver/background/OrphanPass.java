@@ -165,8 +165,12 @@ final class OrphanPass {
         return silentMillis != 0 && Math.abs(nowMillis - silentMillis) < Limits.SILENT_DISK_RETRY.toMillis();
     }
 
+    /** Continues in a later search. Its budget has expired, because the metadata may have been lost since the count. */
     void retry() {
         silentMillis = 0;
+        if (!isCounting()) {
+            countAgain();
+        }
     }
 
     /** Lists further chunks. At both ends of a sweep it also checks whether the disk is newer than the metadata. */
@@ -206,11 +210,15 @@ final class OrphanPass {
         held = current;
         if (sawMany && missed.chunks > 0) {
             // Missed deletions count as ordinary orphans from now on, so the earlier count is void.
-            young = new Count();
-            missed = new Count();
-            budget = -1;
-            rewind();
+            countAgain();
         }
+    }
+
+    private void countAgain() {
+        young = new Count();
+        missed = new Count();
+        budget = -1;
+        rewind();
     }
 
     private void rewind() {

@@ -189,6 +189,20 @@ final class OrphanCollectorTest {
     }
 
     @Test
+    void aDiskThatWasAbsentSinceItsCountIsCountedAgainBeforeItDeletes() throws Exception {
+        committed(10);
+        oldOrphans(3);
+        collector.run();
+        cluster.broken.put(FIRST, ChunkError.UNAVAILABLE);
+        pass();
+        cluster.groups.all().forEach(metadata::lose);
+        cluster.broken.clear();
+        pass();
+        assertThat(on(FIRST)).hasSize(13);
+        assertThat(cluster.heldOrphans().items()).contains(new HeldOrphans.Item(FIRST, Reason.MANY, 13, 13, false));
+    }
+
+    @Test
     void aRestoreThatIsNoticedAfterTheCountStopsTheDeletion() throws Exception {
         committed(10);
         oldOrphans(1);
