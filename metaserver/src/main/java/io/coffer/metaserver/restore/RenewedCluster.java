@@ -86,6 +86,8 @@ final class RenewedCluster {
         long heldBefore = Math.max(nowMillis, unknown.newestMillis() + 1);
         put(ValueNames.HELD_ORPHANS, HeldOrphans.NONE.restoredAt(heldBefore).encode());
         put(ValueNames.BACKUP_NOTES, notes.encode());
+        // Objects that a verification found whole before the backup may be lost now.
+        tx.delete(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.VERIFICATION));
         DocumentReply marks = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.BACKUP_MARKS));
         if (marks != null) {
             // The backup has copied itself as one that is running.
