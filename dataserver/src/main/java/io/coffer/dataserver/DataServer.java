@@ -90,7 +90,7 @@ public final class DataServer implements AutoCloseable, Measured {
         this.random = surroundings.random();
         this.threads = surroundings.threads();
         this.maintenance = new Maintenance(options.maintenance(), ticker, clock, threads);
-        store.reportRepair(() -> report(0, surroundings.corruptions(), List.of()));
+        store.reportRepair(() -> report(0, surroundings.corruptions(), List.of(), 0));
         metrics.gauge("coffer.index.memory.bytes", "Memory of the disks' indexes", indexMemory::usedBytes);
         metrics.gauge("coffer.chunk.buffer.bytes", "Memory allocated for chunks in transit", memory::allocatedBytes);
         metrics.gauge(
@@ -434,7 +434,7 @@ public final class DataServer implements AutoCloseable, Measured {
             SystemGroup group,
             RepairEngine.Pace pace,
             RepairQueue queue) {
-        ExecutorService copyThreads = RunningRepair.copyThreads(threads);
+        ExecutorService copyThreads = RunningRepair.copyThreads(threads, pace);
         ObeyedMaps obeyed = obeying(maps);
         RepairEngine engine = new RepairEngine(
                 new RepairEngine.Environment(
@@ -444,19 +444,24 @@ public final class DataServer implements AutoCloseable, Measured {
         RepairRate rate = new RepairRate(ticker);
         DiskChecks checks = new DiskChecks(disks, maintenance.scrubPeriod(), pace.crossCheckPeriod(), clock);
         engine.metrics().onScrape(checks::measure);
-        store.reportRepair(() -> report(rate.perSecond(engine.done().copiedBytes.sum()), queue, engine.progress())
+        store.reportRepair(() -> report(
+                        rate.perSecond(engine.done().copiedBytes.sum()),
+                        queue,
+                        engine.progress(),
+                        pace.bytesPerSecond())
                 .withChecks(checks.report()));
         return RunningRepair.start(engine, new StrayChunks(node, inProcess, stores, obeyed), copyThreads, threads);
     }
 
     /** Chunks move from the disks to the queue, so they are counted in that order. A disk that has failed is rebuilt as a whole. */
-    private RepairReport report(long bytesPerSecond, CorruptionListener queue, List<MemberProgress> members) {
+    private RepairReport report(
+            long bytesPerSecond, CorruptionListener queue, List<MemberProgress> members, long bandwidth) {
         List<ChunkDisk> inUse = disks.stream()
                 .filter(disk -> disk.status().state() != Disk.State.FAILED)
                 .toList();
         boolean counting = inUse.stream().anyMatch(ChunkDisk::hasUncountedDamage);
         int unreported = inUse.stream().mapToInt(ChunkDisk::unreportedChunks).sum();
-        return new RepairReport(bytesPerSecond, unreported + queue.backlog(), members, counting);
+        return new RepairReport(bytesPerSecond, unreported + queue.backlog(), members, counting, bandwidth);
     }
 
     /** Starts to look for the disks that are missing, and takes them in once they are there. Close it before the repair. */

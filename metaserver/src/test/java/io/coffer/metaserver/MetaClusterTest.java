@@ -6,13 +6,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.cluster.ClusterQuery.GetClusterMap;
+import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.NodeCommand.SetGroup;
 import io.coffer.common.metadata.cluster.NodeCommand.SetNodeDraining;
+import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.common.suite.Suite;
@@ -21,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
@@ -246,5 +255,38 @@ final class MetaClusterTest {
             Node known = client.watch().current().nodes().get(node);
             return known != null && known.state() == state;
         });
+    }
+
+    @Test
+    void aLargeMapIsAnsweredFromTheWatchAndIsNeverOutdated() throws Exception {
+        try (MetaCluster cluster = new MetaCluster(directory, 1)) {
+            cluster.start(0);
+            cluster.awaitMembers(2, 0);
+            try (RemoteMetadataClient client = cluster.client()) {
+                Disk disk = new Disk(new DiskId(new UUID(2, 1)), cluster.node(0), "/d", Disk.State.HEALTHY, 100, 100);
+                MetaCluster.tell(client, GroupId.SYSTEM, new NodeCommand.RegisterDisk(disk, 1));
+                Volume volume = new Volume(
+                        new VolumeId(1),
+                        1,
+                        "replica-1",
+                        new ProtectionScheme.Replicated(1),
+                        Volume.State.OPEN,
+                        List.of(new Member(disk.node(), disk.id())));
+                for (int i = 0; i < 500; i++) {
+                    MetaCluster.tell(client, GroupId.SYSTEM, new VolumeCommand.CreateVolume(volume));
+                }
+                await().atMost(Servers.PATIENCE)
+                        .untilAsserted(() -> assertThat(MetaCluster.ask(client, GroupId.SYSTEM, new GetClusterMap())
+                                        .map())
+                                .isSameAs(client.watch().current()));
+
+                client.watch().close();
+                MetaCluster.tell(client, GroupId.SYSTEM, new VolumeCommand.CreateVolume(volume));
+                assertThat(MetaCluster.ask(client, GroupId.SYSTEM, new GetClusterMap())
+                                .map()
+                                .volumes())
+                        .hasSize(501);
+            }
+        }
     }
 }

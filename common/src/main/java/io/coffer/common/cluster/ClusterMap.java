@@ -6,13 +6,15 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.proto.metadata.ValueMessages;
+import java.util.AbstractList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The nodes, disks, volumes, metadata groups and protection policies at one revision of the system group. Immutable.
@@ -33,7 +35,7 @@ public record ClusterMap(
     public ClusterMap {
         nodes = OrderedMap.of(nodes);
         disks = OrderedMap.of(disks);
-        volumes = OrderedMap.of(volumes);
+        volumes = VolumeTable.of(volumes);
         groups = OrderedMap.of(groups);
         removed = OrderedMap.of(removed);
         policies = OrderedMap.of(policies);
@@ -91,16 +93,91 @@ public record ClusterMap(
 
     /** The map as it would be with this node in place of the one with its id. */
     public ClusterMap with(Node node) {
-        Map<NodeId, Node> changed = new HashMap<>(nodes);
-        changed.put(node.id(), node);
+        Map<NodeId, Node> changed = OrderedMap.of(nodes).with(Map.of(node.id(), node), Set.of());
         return new ClusterMap(revision, changed, disks, volumes, groups, removed, policies);
     }
 
     /** The map as it would be with this disk in place of the one with its id. */
     public ClusterMap with(Disk disk) {
-        Map<DiskId, Disk> changed = new HashMap<>(disks);
-        changed.put(disk.id(), disk);
+        Map<DiskId, Disk> changed = OrderedMap.of(disks).with(Map.of(disk.id(), disk), Set.of());
         return new ClusterMap(revision, nodes, changed, volumes, groups, removed, policies);
+    }
+
+    /** The volumes that have a member on a disk, or one that is moving away from it, in ascending order. */
+    public List<Volume> volumesOn(DiskId disk) {
+        return resolve(table().byDisk.get(disk));
+    }
+
+    /** The same for all disks of a node. */
+    public List<Volume> volumesOn(NodeId node) {
+        return resolve(table().byNode.get(node));
+    }
+
+    /** Counts the members on a disk. */
+    public int membersOn(DiskId disk) {
+        return (int) volumesOn(disk).stream()
+                .filter(volume -> volume.disks().contains(disk))
+                .count();
+    }
+
+    /** The volumes in which a member on a node is behind, in ascending order. */
+    public List<Volume> volumesBehindOn(NodeId node) {
+        return resolve(table().behindByNode.get(node));
+    }
+
+    /** The volumes in which any member is behind, in ascending order. */
+    public List<Volume> volumesBehind() {
+        return resolve(table().behindByNode.where(_ -> true).distinct().sorted().toList());
+    }
+
+    /** The volumes with a member that is behind, does not answer or is being drained, in ascending order. All others are healthy. */
+    public List<Volume> unsettledVolumes() {
+        Stream<VolumeId> ofNodes = table().byNode.where(id -> {
+            Node node = nodes.get(id);
+            return node == null || node.state() != Node.State.UP || node.draining();
+        });
+        Stream<VolumeId> ofDisks = table().byDisk.where(id -> {
+            Disk disk = disks.get(id);
+            return disk == null || disk.state() == Disk.State.FAILED || disk.draining();
+        });
+        return resolve(Stream.concat(table().behindByNode.where(_ -> true), Stream.concat(ofNodes, ofDisks))
+                .distinct()
+                .sorted()
+                .toList());
+    }
+
+    /** The open volumes of a {@linkplain Volume#policy kind}, in the order of their first disks. */
+    public List<Volume> openVolumes(String kind) {
+        return resolve(openVolumeIds(kind));
+    }
+
+    /** The ids of the {@link #openVolumes}. */
+    public List<VolumeId> openVolumeIds(String kind) {
+        return table().openByKind.get(kind);
+    }
+
+    /** The changes of volumes since another map. Finding them is cheap if deltas have led from that map to this one. */
+    public ClusterMapDelta.Changes<VolumeId, Volume> volumesSince(ClusterMap earlier) {
+        return table().byId.since(earlier.table().byId);
+    }
+
+    private VolumeTable table() {
+        return VolumeTable.of(volumes);
+    }
+
+    /** Returns a view, so that callers pay only for the volumes that they read. */
+    private List<Volume> resolve(List<VolumeId> ids) {
+        return new AbstractList<>() {
+            @Override
+            public Volume get(int index) {
+                return table().require(ids.get(index));
+            }
+
+            @Override
+            public int size() {
+                return ids.size();
+            }
+        };
     }
 
     /** The stored policy of this name, or the built-in one if the name is a scheme's text; empty if there is neither. */

@@ -4,10 +4,10 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The difference between two revisions of the cluster map. Immutable.
@@ -32,7 +32,7 @@ public record ClusterMapDelta(
     /** Entries of one kind that were added or replaced, and those that are gone. */
     public record Changes<K, V>(Map<K, V> changed, Set<K> removed) {
         public Changes {
-            changed = Map.copyOf(changed);
+            changed = OrderedMap.of(changed);
             removed = Set.copyOf(removed);
         }
 
@@ -44,14 +44,13 @@ public record ClusterMapDelta(
             return changed.isEmpty() && removed.isEmpty();
         }
 
+        /** The keys of the changed and the removed entries. */
+        public Stream<K> keys() {
+            return Stream.concat(changed.keySet().stream(), removed.stream());
+        }
+
         private Map<K, V> applyTo(Map<K, V> before) {
-            if (isEmpty()) {
-                return before;
-            }
-            Map<K, V> after = new HashMap<>(before);
-            after.keySet().removeAll(removed);
-            after.putAll(changed);
-            return after;
+            return OrderedMap.of(before).with(changed, removed);
         }
 
         private Changes<K, V> then(Changes<K, V> next) {
@@ -106,13 +105,13 @@ public record ClusterMapDelta(
                 revision,
                 nodes.applyTo(before.nodes()),
                 disks.applyTo(before.disks()),
-                volumes.applyTo(before.volumes()),
+                VolumeTable.of(before.volumes()).after(volumes),
                 groups.applyTo(before.groups()),
                 removed.applyTo(before.removed()),
                 policies.applyTo(before.policies()));
     }
 
-    /** Merges this delta with the following one. On a large map, the result is cheaper to apply than the two in turn. */
+    /** Merges this delta with the following one. */
     public ClusterMapDelta then(ClusterMapDelta next) {
         if (next.isFull()) {
             return next;

@@ -1,6 +1,7 @@
 package io.coffer.common.cluster;
 
 import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The nested failure domains of every disk, derived from the locations of the nodes. Immutable. */
 public final class FailureDomains {
@@ -33,14 +35,12 @@ public final class FailureDomains {
         this.map = map;
         this.sites = sites;
         Map<String, Integer> numbers = new HashMap<>();
+        Map<NodeId, int[]> ofNodes = new HashMap<>();
         for (Disk disk : map.disks().values()) {
             Node node = map.nodes().get(disk.node());
-            int[] path = new int[LEVELS];
-            for (FailureDomain level : FailureDomain.values()) {
-                String name =
-                        level == FailureDomain.DISK ? disk.id().toString() : node == null ? "" : name(level, node);
-                path[depth(level)] = numbers.computeIfAbsent(level + ":" + name, _ -> numbers.size());
-            }
+            int[] path = ofNodes.computeIfAbsent(disk.node(), _ -> path(node, numbers))
+                    .clone();
+            path[depth(FailureDomain.DISK)] = domains.size();
             domains.put(disk.id(), path);
             if (node == null || !sites.include(node)) {
                 continue;
@@ -53,6 +53,15 @@ public final class FailureDomains {
                 serving.add(disk);
             }
         }
+    }
+
+    private static int[] path(@Nullable Node node, Map<String, Integer> numbers) {
+        int[] path = new int[LEVELS];
+        for (FailureDomain level : FailureDomain.values()) {
+            path[depth(level)] =
+                    numbers.computeIfAbsent(level + ":" + (node == null ? "" : name(level, node)), _ -> numbers.size());
+        }
+        return path;
     }
 
     /** Returns the same domains, with only the disks of some sites counted as serving or expected. */

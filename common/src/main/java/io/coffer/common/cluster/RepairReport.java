@@ -12,9 +12,15 @@ import java.util.List;
  * @param waitingChunks the number of single damaged or missing chunks that wait for repair
  * @param members the members that are catching up now
  * @param counting whether it is still searching its indexes for damaged chunks, as after a start, so that the count may be too low
+ * @param bandwidth the bytes per second that it may read while it is throttled; 0 if unknown
  */
 public record RepairReport(
-        long bytesPerSecond, int waitingChunks, List<MemberProgress> members, boolean counting, List<Check> checks) {
+        long bytesPerSecond,
+        int waitingChunks,
+        List<MemberProgress> members,
+        boolean counting,
+        long bandwidth,
+        List<Check> checks) {
     /**
      * The progress of a periodic check over all disks of the node.
      *
@@ -32,24 +38,26 @@ public record RepairReport(
     }
 
     /** A report without checks. */
-    public RepairReport(long bytesPerSecond, int waitingChunks, List<MemberProgress> members, boolean counting) {
-        this(bytesPerSecond, waitingChunks, members, counting, List.of());
+    public RepairReport(
+            long bytesPerSecond, int waitingChunks, List<MemberProgress> members, boolean counting, long bandwidth) {
+        this(bytesPerSecond, waitingChunks, members, counting, bandwidth, List.of());
     }
 
     /** A report with all waiting chunks counted. */
     public RepairReport(long bytesPerSecond, int waitingChunks, List<MemberProgress> members) {
-        this(bytesPerSecond, waitingChunks, members, false);
+        this(bytesPerSecond, waitingChunks, members, false, 0);
     }
 
     public RepairReport withChecks(List<Check> others) {
-        return new RepairReport(bytesPerSecond, waitingChunks, members, counting, others);
+        return new RepairReport(bytesPerSecond, waitingChunks, members, counting, bandwidth, others);
     }
 
     public ChunkMessages.RepairReport toMessage() {
         ChunkMessages.RepairReport.Builder m = ChunkMessages.RepairReport.newBuilder()
                 .setBytesPerSecond(bytesPerSecond)
                 .setWaitingChunks(waitingChunks)
-                .setCounting(counting);
+                .setCounting(counting)
+                .setBandwidth(bandwidth);
         for (MemberProgress member : members) {
             m.addMembersBuilder()
                     .setVolume(member.volume().value())
@@ -80,6 +88,7 @@ public record RepairReport(
                                 member.getCopiedBytes(),
                                 member.getLeftBytes())),
                 m.getCounting(),
+                m.getBandwidth(),
                 Messages.map(
                         m.getChecksList(),
                         check -> new Check(

@@ -1,5 +1,6 @@
 package io.coffer.common.cluster;
 
+import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -17,13 +18,14 @@ import java.util.stream.IntStream;
 public record RepairStatus(
         int volumes, int healthy, int degraded, int atRisk, int unavailable, int membersBehind, int membersGone) {
     public static RepairStatus of(ClusterMap map) {
-        int healthy = 0;
+        List<Volume> unsettled = map.unsettledVolumes();
+        int healthy = map.volumes().size() - unsettled.size();
         int degraded = 0;
         int atRisk = 0;
         int unavailable = 0;
         int behind = 0;
         int gone = 0;
-        for (Volume volume : map.volumes().values()) {
+        for (Volume volume : unsettled) {
             for (int slot = 0; slot < volume.members().size(); slot++) {
                 Member member = volume.members().get(slot);
                 behind += needsRepair(map, volume, slot) ? 1 : 0;

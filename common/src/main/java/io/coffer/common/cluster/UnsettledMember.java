@@ -32,7 +32,7 @@ public record UnsettledMember(VolumeId volume, int index, Member member, State s
     /** Lists all such members of a map, those of the volumes with the least redundancy first. */
     public static List<UnsettledMember> of(ClusterMap map) {
         List<UnsettledMember> unsettled = new ArrayList<>();
-        for (Volume volume : map.volumes().values()) {
+        for (Volume volume : map.unsettledVolumes()) {
             int spare = Exposure.of(map, volume).spare();
             for (int index = 0; index < volume.members().size(); index++) {
                 Member member = volume.members().get(index);

@@ -7,9 +7,11 @@ import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Sites;
 import io.coffer.common.cluster.Spread;
+import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -41,6 +43,12 @@ public final class DiskChoice {
 
     private static final double MAX_PREFERENCE = 2;
 
+    /** The most members by which scattering may outweigh an even load. */
+    private static final double MAX_FAMILIARITY = 6;
+
+    /** The busiest source decides the time of a rebuild, so one frequent partner weighs more than several occasional ones. */
+    private static final int FAMILIARITY_POWER = 6;
+
     private final FailureDomains domains;
     private final Map<VolumeKind, Spread> spreads = new HashMap<>();
     private final List<Disk> usable;
@@ -48,11 +56,12 @@ public final class DiskChoice {
     private final ClusterMap map;
     private final Map<DiskId, Integer> weights = new HashMap<>();
     private final long allWeights;
-    private final Map<DiskId, Integer> memberships = new HashMap<>();
+    private final Map<DiskId, List<List<Member>>> memberships = new HashMap<>();
     private final Map<DiskId, Map<DiskId, Integer>> companions = new HashMap<>();
+    private final Map<DiskId, Map<DiskId, Double>> partners = new HashMap<>();
     private long usableMemberships;
 
-    private record Candidate(Disk disk, boolean overloaded, long crowding, double load) {}
+    private record Candidate(Disk disk, boolean overloaded, long crowding, double delay, double load) {}
 
     public DiskChoice(ClusterMap map) {
         this(map, Sites.ANY, false);
@@ -128,7 +137,7 @@ public final class DiskChoice {
 
     /** Returns the number of counted members on a disk. */
     public int memberships(DiskId disk) {
-        return memberships.getOrDefault(disk, 0);
+        return memberships.getOrDefault(disk, List.of()).size();
     }
 
     /** Returns a usable disk's share of a number of members, in proportion to its size. */
@@ -149,14 +158,27 @@ public final class DiskChoice {
 
     /** Counts a disk as a further member of a volume with these members. */
     public void count(DiskId disk, List<Member> members) {
-        memberships.merge(disk, 1, Integer::sum);
+        memberships.computeIfAbsent(disk, _ -> new ArrayList<>()).add(List.copyOf(members));
         usableMemberships += weights.containsKey(disk) ? 1 : 0;
-        Map<DiskId, Integer> shared = companions.computeIfAbsent(disk, _ -> new HashMap<>());
+        Map<DiskId, Integer> shared = companions.get(disk);
+        if (shared != null) {
+            addCompanions(shared, disk, members);
+        }
+    }
+
+    private static void addCompanions(Map<DiskId, Integer> shared, DiskId disk, List<Member> members) {
         for (Member other : members) {
             if (!other.disk().equals(disk)) {
                 shared.merge(other.disk(), 1, Integer::sum);
             }
         }
+    }
+
+    /** Companions only break ties, so a plan without work never counts them. */
+    private Map<DiskId, Integer> countCompanions(DiskId disk) {
+        Map<DiskId, Integer> shared = new HashMap<>();
+        memberships.getOrDefault(disk, List.of()).forEach(members -> addCompanions(shared, disk, members));
+        return shared;
     }
 
     /**
@@ -168,20 +190,85 @@ public final class DiskChoice {
      */
     public Optional<Disk> next(VolumeKind kind, Collection<DiskId> chosen, Predicate<Disk> allowed) {
         Spread spread = spread(kind);
-        return best(spread, chosen, allowed.and(disk -> spread.admits(disk.id(), chosen)));
+        // Among fewer disks, every rebuild reads from most of them anyway.
+        boolean scatters = usable.size() > 2 * kind.scheme().width();
+        return best(
+                spread,
+                chosen,
+                usable.stream().filter(disk -> allowed.test(disk) && spread.admits(disk.id(), chosen)),
+                _ -> 0,
+                scatters ? familiarity(chosen) : Map.of());
     }
 
-    /** Returns the best allowed disk to join the chosen ones. It is always in the kind's sites; the caller must enforce the rest of the rule. */
-    public Optional<Disk> best(Spread spread, Collection<DiskId> chosen, Predicate<Disk> allowed) {
-        return best(spread, chosen, usable.stream().filter(disk -> spread.isInside(disk.id()) && allowed.test(disk)));
+    /**
+     * Rates disks by the volumes that they share with chosen ones that have closed volumes, as a number of members to add to their load. The disks of a volume that
+     * has just closed are the least used. Without this they would form its successor too, and a rebuild would read from the same few disks.
+     */
+    private Map<DiskId, Double> familiarity(Collection<DiskId> chosen) {
+        Map<DiskId, Double> shared = new HashMap<>();
+        for (DiskId disk : chosen) {
+            partners.computeIfAbsent(disk, this::ratePartners)
+                    .forEach((partner, score) -> shared.merge(partner, score, Double::sum));
+        }
+        chosen.forEach(shared::remove);
+        double most = shared.values().stream().reduce(1.0, Math::max);
+        shared.replaceAll((_, score) -> MAX_FAMILIARITY * score / most);
+        return shared;
+    }
+
+    /** A larger disk is in more volumes, which must not count against it. */
+    private Map<DiskId, Double> ratePartners(DiskId disk) {
+        Map<DiskId, Double> scores = new HashMap<>();
+        List<Volume> volumes = map.volumesOn(disk);
+        if (volumes.stream().anyMatch(volume -> volume.state() == Volume.State.CLOSED)) {
+            volumes.forEach(
+                    volume -> volume.members().forEach(member -> scores.merge(member.disk(), 1.0, Double::sum)));
+            scores.keySet().retainAll(weights.keySet());
+            scores.replaceAll((partner, count) -> Math.pow(count * size(disk) / size(partner), FAMILIARITY_POWER));
+        }
+        return scores;
+    }
+
+    private long size(DiskId disk) {
+        return Math.max(1, Objects.requireNonNull(map.disks().get(disk)).totalBytes());
+    }
+
+    /**
+     * Returns the best allowed disk to join the chosen ones. It is always in the kind's sites; the caller must enforce the rest of the rule.
+     *
+     * @param delay rates the time until a member on a disk would be filled, which matters more than the disk's usage
+     */
+    public Optional<Disk> best(
+            Spread spread, Collection<DiskId> chosen, Predicate<Disk> allowed, ToDoubleFunction<Disk> delay) {
+        return best(
+                spread,
+                chosen,
+                usable.stream().filter(disk -> spread.isInside(disk.id()) && allowed.test(disk)),
+                delay,
+                Map.of());
     }
 
     Optional<Disk> best(Spread spread, Collection<DiskId> chosen, Stream<Disk> among) {
+        return best(spread, chosen, among, _ -> 0, Map.of());
+    }
+
+    private Optional<Disk> best(
+            Spread spread,
+            Collection<DiskId> chosen,
+            Stream<Disk> among,
+            ToDoubleFunction<Disk> delay,
+            Map<DiskId, Double> familiarity) {
         return among.map(disk -> new Candidate(
-                        disk, isOverloaded(disk.id()), spread.crowding(disk.id(), chosen), load(disk.id())))
+                        disk,
+                        isOverloaded(disk.id()),
+                        spread.crowding(disk.id(), chosen),
+                        delay.applyAsDouble(disk),
+                        load(disk.id())
+                                + familiarity.getOrDefault(disk.id(), 0.0) / weights.getOrDefault(disk.id(), 1)))
                 .min(Comparator.comparing(Candidate::overloaded)
                         .thenComparingLong(Candidate::crowding)
                         .thenComparing(candidate -> candidate.disk().slow())
+                        .thenComparingDouble(Candidate::delay)
                         .thenComparingDouble(Candidate::load)
                         .thenComparingInt(candidate -> sharedVolumes(candidate.disk(), chosen))
                         .thenComparing(candidate -> candidate.disk().id().value()))
@@ -200,6 +287,6 @@ public final class DiskChoice {
     }
 
     private int joined(DiskId disk, DiskId other) {
-        return companions.getOrDefault(disk, Map.of()).getOrDefault(other, 0);
+        return companions.computeIfAbsent(disk, this::countCompanions).getOrDefault(other, 0);
     }
 }

@@ -37,7 +37,7 @@ final class DiskFill {
                 order.add(disk.id());
             });
         }
-        for (Volume volume : map.volumes().values()) {
+        for (Volume volume : map.volumesBehind()) {
             for (Member member : volume.members()) {
                 add(member.disk(), sizes.lacking(volume, member));
             }

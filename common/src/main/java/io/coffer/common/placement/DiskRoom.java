@@ -28,10 +28,7 @@ public final class DiskRoom {
     public DiskRoom(ClusterMap map, MemberSizes sizes) {
         this.sizes = sizes;
         this.map = map;
-        for (Volume volume : map.volumes().values()) {
-            volume.members().forEach(member -> members.merge(member.disk(), 1, Integer::sum));
-        }
-        for (Volume volume : map.volumes().values()) {
+        for (Volume volume : map.volumesBehind()) {
             for (Member member : volume.members()) {
                 if (member.isBehindFromTheStart()) {
                     long copied = sizes.on(member.disk(), volume.id()).live();
@@ -44,7 +41,9 @@ public final class DiskRoom {
     /** The mean size of the members on a disk. */
     private long meanBytes(DiskId id) {
         Disk disk = map.disks().get(id);
-        return disk == null ? 0 : (disk.totalBytes() - disk.freeBytes()) / members.getOrDefault(id, 1);
+        return disk == null
+                ? 0
+                : (disk.totalBytes() - disk.freeBytes()) / Math.max(1, members.computeIfAbsent(id, map::membersOn));
     }
 
     /** The size of a volume's members, reported or else estimated. */

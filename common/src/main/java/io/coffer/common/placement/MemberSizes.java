@@ -21,16 +21,20 @@ public final class MemberSizes {
     public static final MemberSizes UNKNOWN = new MemberSizes(List.of());
 
     /** A volume closes when its members reach the size of its smallest disk divided by this number. */
-    private static final int MEMBERS_PER_DISK = 128;
+    public static final int MEMBERS_PER_DISK = 128;
 
     /** On tiny disks, smaller members would close within one poll of their size. */
     private static final long MIN_CLOSING_BYTES = 4L << 20;
 
     private final Map<DiskId, DiskStatus> statuses = new HashMap<>();
+    private final Map<DiskId, Long> repairBandwidths = new HashMap<>();
 
     /** Ignores failed disks, and those of dataservers whose release does not report members. */
     public MemberSizes(Collection<DiskStatus> reported) {
         for (DiskStatus status : reported) {
+            if (status.repair().bandwidth() > 0) {
+                repairBandwidths.put(status.disk(), status.repair().bandwidth());
+            }
             if (status.state() != Disk.State.FAILED
                     && (status.liveBytes() == 0 || !status.members().isEmpty())) {
                 statuses.put(status.disk(), status);
@@ -52,6 +56,11 @@ public final class MemberSizes {
     /** The last report on a disk; empty if there is none with the sizes of members. */
     public Optional<DiskStatus> status(DiskId disk) {
         return Optional.ofNullable(statuses.get(disk));
+    }
+
+    /** The bandwidth of each node that reports one, under the disk that carries its report. That disk may have failed. */
+    public Map<DiskId, Long> repairBandwidths() {
+        return Map.copyOf(repairBandwidths);
     }
 
     /** The recent rate at which all dataservers fill members. */

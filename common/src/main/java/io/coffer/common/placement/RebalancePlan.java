@@ -75,7 +75,7 @@ public final class RebalancePlan {
 
     RebalancePlan(ClusterMap map, MemberSizes sizes, List<Move> moves, Map<DiskId, Double> fills) {
         this.moves = List.copyOf(moves);
-        for (Volume volume : map.volumes().values()) {
+        for (Volume volume : map.volumesBehind()) {
             for (Member member : volume.members()) {
                 Member.Location previous = member.previous();
                 if (previous != null && RepairStatus.isRebalancing(map, member)) {

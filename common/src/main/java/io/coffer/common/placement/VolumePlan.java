@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Plans the volumes of a kind that have to be opened so that every disk has its share of the open ones: a pure function of the cluster map. The
@@ -47,17 +48,19 @@ public final class VolumePlan {
     private final Set<DiskId> reachable = new HashSet<>();
 
     private final Map<DiskId, Integer> firsts = new HashMap<>();
+    private final Set<DiskId> avoided;
     private int volumes;
 
     private VolumePlan(ClusterMap map, VolumeKind kind, Set<VolumeId> closing) {
         this.map = map;
         this.kind = kind;
+        this.avoided = map.disks().keySet().stream()
+                .filter(disk -> map.isNearlyFull(disk) || map.isDraining(disk))
+                .collect(Collectors.toSet());
         this.room = new DiskRoom(map);
         this.choice = new DiskChoice(map, kind.sites(), true);
-        for (Volume volume : map.volumes().values()) {
-            if (volume.policy().equals(kind.toString())
-                    && volume.state() == Volume.State.OPEN
-                    && !closing.contains(volume.id())) {
+        for (Volume volume : map.openVolumes(kind.toString())) {
+            if (!closing.contains(volume.id())) {
                 count(volume.members());
             }
         }
@@ -67,7 +70,7 @@ public final class VolumePlan {
         volumes++;
         firsts.merge(members.getFirst().disk(), 1, Integer::sum);
         choice.count(members);
-        if (members.stream().noneMatch(member -> map.isNearlyFull(member.disk()) || map.isDraining(member.disk()))) {
+        if (avoided.isEmpty() || members.stream().noneMatch(member -> avoided.contains(member.disk()))) {
             members.forEach(member -> reachable.add(member.disk()));
         }
     }

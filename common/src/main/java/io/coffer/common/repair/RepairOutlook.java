@@ -50,7 +50,7 @@ public record RepairOutlook(
     /** @param disks the disk statuses of the dataservers that answer */
     public static RepairOutlook of(ClusterMap map, List<DiskStatus> disks, StandInBacklog standIns) {
         List<UnsettledMember> unsettled = UnsettledMember.of(map);
-        Workload work = new Workload(map, disks, unsettled);
+        Workload work = new Workload(map, unsettled.isEmpty() ? List.of() : disks, unsettled);
         List<String> obstacles = new ArrayList<>(Obstacles.ofMembers(map, unsettled));
         OptionalLong seconds = obstacles.isEmpty() ? work.secondsLeft() : OptionalLong.empty();
         obstacles.addAll(Obstacles.ofStandIns(map, standIns));

@@ -35,6 +35,7 @@ final class Workload {
     /** The missing bytes of each node's members. Members that wait for a disk belong to no node yet. */
     private final Map<NodeId, Long> leftOnNode = new HashMap<>();
 
+    private final ClusterMap map;
     private final MemberSizes sizes;
     private long leftBytes;
     private int uncounted;
@@ -42,9 +43,7 @@ final class Workload {
     Workload(ClusterMap map, List<DiskStatus> disks, List<UnsettledMember> unsettled) {
         sizes = new MemberSizes(disks);
         disks.forEach(status -> note(map, status));
-        for (Volume volume : map.volumes().values()) {
-            volume.members().forEach(member -> membersOnDisk.merge(member.disk(), 1, Integer::sum));
-        }
+        this.map = map;
         for (UnsettledMember member : unsettled) {
             OptionalLong left = left(Objects.requireNonNull(map.volumes().get(member.volume())), member);
             uncounted += left.isEmpty() ? 1 : 0;
@@ -88,8 +87,8 @@ final class Workload {
         }
         OptionalDouble average = volume.members().stream()
                 .filter(member -> member.isCurrent() && liveBytes.containsKey(member.disk()))
-                .mapToLong(member ->
-                        liveBytes.getOrDefault(member.disk(), 0L) / membersOnDisk.getOrDefault(member.disk(), 1))
+                .mapToLong(member -> liveBytes.getOrDefault(member.disk(), 0L)
+                        / membersOnDisk.computeIfAbsent(member.disk(), map::membersOn))
                 .average();
         return average.isPresent() ? OptionalLong.of((long) average.getAsDouble()) : OptionalLong.empty();
     }

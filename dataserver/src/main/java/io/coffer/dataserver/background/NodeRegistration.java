@@ -38,7 +38,7 @@ public final class NodeRegistration {
      * be repeated when it failed. The disks then take no change until {@link #run} has told the cluster how far they are.
      */
     public void learnEpochs(NodeId node) throws MetadataUnavailableException, RefusedException, InterruptedException {
-        for (Volume volume : group.map().volumes().values()) {
+        for (Volume volume : group.map().volumesOn(node)) {
             if (volume.members().stream().anyMatch(member -> member.node().equals(node))) {
                 own.learnEpoch(volume.id(), volume.epoch());
             }
@@ -88,9 +88,7 @@ public final class NodeRegistration {
     }
 
     private void fence(ClusterMap map, NodeId node) {
-        for (Volume volume : map.volumes().values().stream()
-                .sorted(Comparator.comparing(Volume::id))
-                .toList()) {
+        for (Volume volume : map.volumesOn(node)) {
             for (Member member : volume.members()) {
                 if (member.node().equals(node)) {
                     try {

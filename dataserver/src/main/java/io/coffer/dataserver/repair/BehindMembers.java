@@ -57,7 +57,7 @@ final class BehindMembers {
     /** Counts this node's members that are behind in the map. */
     int count(ClusterMap map) {
         int waiting = 0;
-        for (Volume volume : map.volumes().values()) {
+        for (Volume volume : map.volumesBehindOn(node)) {
             for (Member member : volume.members()) {
                 waiting += isOwnAndBehind(member) ? 1 : 0;
             }
@@ -66,6 +66,9 @@ final class BehindMembers {
     }
 
     synchronized Optional<Slot> take(ClusterMap map) {
+        if (map.volumesBehindOn(node).isEmpty()) {
+            return Optional.empty();
+        }
         boolean severalDisks = map.disks().values().stream()
                         .filter(disk -> disk.node().equals(node))
                         .count()
@@ -97,7 +100,7 @@ final class BehindMembers {
     private Stream<Candidate> due(ClusterMap map) {
         long now = ticker.nanos();
         retryNanos.values().removeIf(until -> until - now <= 0);
-        return map.volumes().values().stream()
+        return map.volumesBehindOn(node).stream()
                 .flatMap(volume -> candidates(map, volume).stream())
                 .filter(candidate -> !retryNanos.containsKey(candidate.slot()) && !taken.containsKey(candidate.slot()));
     }

@@ -8,6 +8,7 @@ import io.coffer.common.cluster.Exposure;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.repair.RepairCapacity;
 import io.coffer.common.time.Ticker;
 import java.time.Duration;
 import java.util.Map;
@@ -109,7 +110,7 @@ final class RepairBudget {
     /** May ask the volume's nodes for their client traffic, but only once the bandwidth is used up. */
     Grant grant(ClusterMap map, Volume volume) {
         Exposure exposure = exposure(map, volume);
-        if (exposure.missing() > 0 && exposure.spare() <= 0) {
+        if (exposure.missing() > 0 && !RepairCapacity.isThrottled(exposure.spare())) {
             return new Grant(UNTHROTTLED_BYTES, false, false);
         }
         long available = bandwidth.available();

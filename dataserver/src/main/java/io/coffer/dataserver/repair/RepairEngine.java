@@ -7,6 +7,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.repair.RepairCapacity;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.common.unit.MemoryBudget;
@@ -27,17 +28,13 @@ import java.util.stream.Stream;
  * statistics.
  */
 public final class RepairEngine implements Measured {
-    /** The number of members that catch up concurrently. */
-    private static final int MEMBERS_AT_A_TIME = 4;
-
-    /** The unit in which a chunk is copied. */
     private static final int PIECE_BYTES = 256 << 10;
 
-    /** The buffers that all rebuilds share, up to 48 MiB: enough for 32 chunks of {@code ec-4+2} at a time, or 8 of the widest code. */
-    private static final int REBUILD_PIECES = (int) MemoryBudget.PROCESS.atMost(192);
+    /** Each worker adds these to the buffers that all rebuilds share: at most enough for 8 chunks of {@code ec-4+2} at a time, or 2 of the widest code. */
+    private static final int REBUILD_PIECES = (int) MemoryBudget.PROCESS.atMost(48);
 
-    /** The maximum number of concurrent copies. With a thread for each, copies from a hung node block no others. */
-    static final int MAX_COPIES = MEMBERS_AT_A_TIME * Comparison.COPIES_AT_A_TIME + QueuedRepairs.AT_A_TIME;
+    /** The buffers of all workers may take the process's memory divided by this number. */
+    private static final int MEMORY_FRACTION = 3;
 
     private final MetricSet metrics = new MetricSet();
     private final RepairContext context;
@@ -67,17 +64,46 @@ public final class RepairEngine implements Measured {
             RandomGenerator random) {}
 
     /**
-     * The rate limits of repair.
+     * The limits of repair.
      *
      * @param bytesPerSecond the bytes that this node may read while repair is throttled; a coded chunk costs the length of its extent
      * @param crossCheckPeriod the interval between two cross-checks of a member
      * @param movePercent the share of the time that moves get while they yield to clients or repair
+     * @param workers the number of members that catch up concurrently
+     * @param pieceBytes the unit in which a chunk is copied
      */
-    public record Pace(long bytesPerSecond, Duration crossCheckPeriod, int movePercent) {
+    public record Pace(long bytesPerSecond, Duration crossCheckPeriod, int movePercent, int workers, int pieceBytes) {
         public static final int DEFAULT_MOVE_PERCENT = 5;
 
         public Pace(long bytesPerSecond, Duration crossCheckPeriod) {
             this(bytesPerSecond, crossCheckPeriod, DEFAULT_MOVE_PERCENT);
+        }
+
+        public Pace(long bytesPerSecond, Duration crossCheckPeriod, int movePercent) {
+            this(bytesPerSecond, crossCheckPeriod, movePercent, RepairCapacity.workers(1), PIECE_BYTES);
+        }
+
+        /**
+         * The limits for a node with this many disks, as far as the memory of the process allows.
+         *
+         * @param bytesPerSecond 0 for the default
+         */
+        public static Pace forDisks(int disks, long bytesPerSecond, Duration crossCheckPeriod, int movePercent) {
+            long affordable = Runtime.getRuntime().maxMemory()
+                    / MEMORY_FRACTION
+                    / PIECE_BYTES
+                    / (REBUILD_PIECES + Comparison.COPIES_AT_A_TIME);
+            return new Pace(
+                    bytesPerSecond == 0 ? RepairCapacity.defaultBandwidth(disks) : bytesPerSecond,
+                    crossCheckPeriod,
+                    movePercent,
+                    RepairCapacity.workers((int) Math.min(disks, affordable)),
+                    PIECE_BYTES);
+        }
+
+        /** The maximum number of concurrent copies. With a thread for each, copies from a hung node block no others. */
+        int maxCopies() {
+            return workers * Comparison.COPIES_AT_A_TIME + QueuedRepairs.AT_A_TIME;
         }
 
         public Pace {
@@ -89,14 +115,14 @@ public final class RepairEngine implements Measured {
 
     /** @param queue the single chunks to repair; any thread may add to it */
     public RepairEngine(Environment environment, Pace pace, RepairQueue queue) {
-        ChunkCopier copier =
-                new ChunkCopier(environment.own(), environment.stores(), BufferPool.ofCount(PIECE_BYTES, MAX_COPIES));
+        ChunkCopier copier = new ChunkCopier(
+                environment.own(), environment.stores(), BufferPool.ofCount(pace.pieceBytes(), pace.maxCopies()));
         this.context = new RepairContext(
                 environment.node(),
                 environment.own(),
                 environment.stores(),
                 copier,
-                new ChunkRebuilder(copier, BufferPool.ofCount(PIECE_BYTES, REBUILD_PIECES)),
+                new ChunkRebuilder(copier, BufferPool.ofCount(pace.pieceBytes(), pace.workers() * REBUILD_PIECES)),
                 environment.maps(),
                 environment.group(),
                 new RepairBudget(
@@ -107,9 +133,9 @@ public final class RepairEngine implements Measured {
                 environment.copyThreads(),
                 environment.ticker());
         this.queue = queue;
-        this.behind = new BehindMembers(environment.node(), environment.ticker(), MEMBERS_AT_A_TIME);
+        this.behind = new BehindMembers(environment.node(), environment.ticker(), pace.workers());
         LossReports losses = new LossReports(context);
-        for (int i = 0; i < MEMBERS_AT_A_TIME; i++) {
+        for (int i = 0; i < pace.workers(); i++) {
             catchUps.add(new CatchUp(context, behind, losses, tally));
         }
         CrossCheck crossCheck = new CrossCheck(context, tally, pace.crossCheckPeriod(), environment.clock());

@@ -24,10 +24,10 @@ public final class RunningRepair implements AutoCloseable {
     }
 
     /** Creates the copy threads for an engine. Idle threads time out. */
-    public static ExecutorService copyThreads(Threads threads) {
+    public static ExecutorService copyThreads(Threads threads, RepairEngine.Pace pace) {
         ThreadPoolExecutor copyThreads = new ThreadPoolExecutor(
-                RepairEngine.MAX_COPIES + CrossCheck.AT_A_TIME,
-                RepairEngine.MAX_COPIES + CrossCheck.AT_A_TIME,
+                pace.maxCopies() + CrossCheck.AT_A_TIME,
+                pace.maxCopies() + CrossCheck.AT_A_TIME,
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),

@@ -9,6 +9,7 @@ import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.chunk.Deletion;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.ClusterMapDelta;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Exposure;
 import io.coffer.common.cluster.Member;
@@ -24,11 +25,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -79,9 +78,8 @@ public final class StrayChunks implements RepairStep {
     /** The last obstacle. It is logged only once, because it can last for days. */
     private @Nullable String lastObstacle;
 
-    private Set<Slot> slots = new HashSet<>();
-    private Map<VolumeId, Long> seenEpochs = Map.of();
-    private long seenRevision = -1;
+    private final Set<Slot> slots = new HashSet<>();
+    private @Nullable ClusterMap seen;
 
     private record VolumeOnDisk(DiskId disk, VolumeId volume) {}
 
@@ -102,7 +100,7 @@ public final class StrayChunks implements RepairStep {
     @Override
     public Duration step() {
         ClusterMap map = maps.get();
-        if (map.revision() != seenRevision) {
+        if (seen == null || map.revision() != seen.revision()) {
             follow(map);
         }
         VolumeOnDisk volumeOnDisk = sweeping == null ? next(map) : sweeping;
@@ -143,46 +141,55 @@ public final class StrayChunks implements RepairStep {
     }
 
     private void follow(ClusterMap map) {
-        Set<Slot> now = new HashSet<>();
-        for (Volume volume : map.volumes().values()) {
-            for (int index = 0; index < volume.members().size(); index++) {
-                Member member = volume.members().get(index);
-                note(now, volume, index, member.location());
-                if (member.previous() != null) {
-                    note(now, volume, index, member.previous());
+        ClusterMap before = seen == null ? ClusterMap.EMPTY : seen;
+        ClusterMapDelta.Changes<VolumeId, Volume> changes = map.volumesSince(before);
+        if (seen == null) {
+            unscanned.addAll(ownDisks(map));
+        } else {
+            followEpochs(before, map, changes.changed().values());
+        }
+        left.addAll(unfinished);
+        unfinished.clear();
+        for (VolumeId id : changes.keys().sorted().toList()) {
+            Set<Slot> now = ownSlots(map.volumes().get(id));
+            slots.addAll(now);
+            for (Slot slot : ownSlots(before.volumes().get(id))) {
+                if (!now.contains(slot)) {
+                    slots.remove(slot);
+                    leave(map, slot.volumeOnDisk());
                 }
             }
         }
-        List<DiskId> disks = map.disks().values().stream()
+        seen = map;
+    }
+
+    private List<DiskId> ownDisks(ClusterMap map) {
+        return map.disks().values().stream()
                 .filter(disk -> disk.node().equals(node))
                 .map(Disk::id)
                 .toList();
-        if (seenRevision < 0) {
-            unscanned.addAll(disks);
-        }
-        followEpochs(map, disks);
-        left.addAll(unfinished);
-        unfinished.clear();
+    }
 
-        for (Slot before : slots) {
-            if (!now.contains(before)) {
-                leave(map, before.volumeOnDisk());
+    private Set<Slot> ownSlots(@Nullable Volume volume) {
+        Set<Slot> found = new HashSet<>();
+        for (int index = 0; volume != null && index < volume.members().size(); index++) {
+            Member member = volume.members().get(index);
+            note(found, volume, index, member.location());
+            if (member.previous() != null) {
+                note(found, volume, index, member.previous());
             }
         }
-        slots = now;
-        seenRevision = map.revision();
+        return found;
     }
 
     /** A volume that has changed twice since the last map may have moved to a local disk and away again. */
-    private void followEpochs(ClusterMap map, List<DiskId> disks) {
-        Map<VolumeId, Long> epochs = new HashMap<>();
-        for (Volume volume : map.volumes().values()) {
-            epochs.put(volume.id(), volume.epoch());
-            if (seenRevision >= 0 && volume.epoch() > seenEpochs.getOrDefault(volume.id(), 0L) + 1) {
-                disks.forEach(disk -> sweepLater(new VolumeOnDisk(disk, volume.id())));
+    private void followEpochs(ClusterMap before, ClusterMap map, Collection<Volume> changed) {
+        for (Volume volume : changed) {
+            Volume old = before.volumes().get(volume.id());
+            if (volume.epoch() > (old == null ? 0 : old.epoch()) + 1) {
+                ownDisks(map).forEach(disk -> sweepLater(new VolumeOnDisk(disk, volume.id())));
             }
         }
-        seenEpochs = epochs;
     }
 
     private void sweepLater(VolumeOnDisk volumeOnDisk) {

@@ -107,7 +107,8 @@ public final class DataserverProcess implements RoleProcess {
                     data,
                     stores,
                     map,
-                    new RepairEngine.Pace(
+                    RepairEngine.Pace.forDisks(
+                            config.disks().size(),
                             config.repair().bandwidth().bytes(),
                             config.crossCheckPeriod(),
                             config.repair().movePercent()));

@@ -71,9 +71,6 @@ public final class CofferServer implements AutoCloseable {
 
     private static final String LOCATION = "site/rack/node";
 
-    /** What repair reads while it yields to clients; disks of one host share their time with requests. */
-    private static final long REPAIR_BYTES_PER_SECOND = 64L << 20;
-
     private final CloseStack resources = new CloseStack();
     private final ServerConfig config;
 
@@ -184,8 +181,11 @@ public final class CofferServer implements AutoCloseable {
                     data,
                     stores,
                     gateway::map,
-                    new RepairEngine.Pace(
-                            REPAIR_BYTES_PER_SECOND, config.storage().crossCheckPeriod()));
+                    RepairEngine.Pace.forDisks(
+                            data.disks().size(),
+                            0,
+                            config.storage().crossCheckPeriod(),
+                            RepairEngine.Pace.DEFAULT_MOVE_PERCENT));
             resources.add(meta.scheduler().start(new MetadataSpaceReclaimer(data::disks, meta::giveBackSpace).job()));
             MetaserverRole metaserver = new MetaserverRole(context, meta, gateway::map);
             metaserver.startJobs(

@@ -72,9 +72,7 @@ final class DiskReporter implements Step {
         ClusterMap map = calls.map();
         reported.keySet().retainAll(map.disks().keySet());
         unnamedSinceNanos.keySet().retainAll(map.disks().keySet());
-        Map<NodeId, List<Disk>> disks = map.disks().values().stream()
-                .sorted(Comparator.comparing(disk -> disk.id().value()))
-                .collect(Collectors.groupingBy(Disk::node));
+        Map<NodeId, List<Disk>> disks = map.disks().values().stream().collect(Collectors.groupingBy(Disk::node));
         List<DiskStatus> all = new ArrayList<>();
         for (Node node : map.nodes().values().stream()
                 .sorted(Comparator.comparing(node -> node.id().value()))

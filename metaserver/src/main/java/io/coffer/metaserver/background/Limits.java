@@ -1,5 +1,6 @@
 package io.coffer.metaserver.background;
 
+import io.coffer.common.repair.RepairCapacity;
 import java.time.Duration;
 
 /** The bounds of background work: what one step may do, and how soon the next one comes. */
@@ -118,11 +119,8 @@ final class Limits {
     /** A member that stays behind for this long on a full or read-only disk moves. One that lacks nothing is current sooner. */
     static final Duration STALLED_AFTER = Duration.ofSeconds(20);
 
-    /** The empty members that one disk fills at a time. More would only share its bandwidth, and each would lack redundancy for longer. */
-    static final int FILLING_PER_DISK = 2;
-
-    /** The higher limit for members of volumes that tolerate no further failure. */
-    static final int URGENT_FILLING_PER_DISK = 2 * FILLING_PER_DISK;
+    /** The empty members that one disk fills at a time if their volumes tolerate no further failure. */
+    static final int URGENT_FILLING_PER_DISK = 2 * RepairCapacity.FILLING_PER_DISK;
 
     /** Deletes in one command of a lifecycle scan: one to two milliseconds of a group's time, which is all that a request waits for it. */
     static final int REMOVED_PER_STEP = 100;

@@ -72,7 +72,7 @@ final class MaintenanceWatch {
         if (node.state() == Node.State.LOST || !maintainedNanos.containsKey(node.id())) {
             return false;
         }
-        Optional<Volume> exposed = map.volumes().values().stream()
+        Optional<Volume> exposed = map.volumesOn(node.id()).stream()
                 .filter(volume -> cannotWait(map, volume, node))
                 .findFirst();
         exposed.ifPresent(volume -> LOG.warn(

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.background;
 
+import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
@@ -39,7 +40,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Begins the next moves of the {@link RebalancePlanner}'s plan. It plans again at every step and keeps no list of moves, so a pause or another
+ * Begins the next moves of the {@link RebalancePlanner}'s plan. While there is work, it plans again at every step and keeps no list of moves, so a pause or another
  * leader leaves nothing half done. The dataservers of the new members fill them. One thread runs the steps.
  *
  * <p>A move gives its volume a new epoch, which fails the writes under way. A volume that holds data is therefore closed some time before.
@@ -55,10 +56,13 @@ final class Rebalancer implements Step, Measured {
     private final DiskReporter.Statuses statuses;
     private final Supplier<List<String>> policies;
     private final Sightings<VolumeId> closed;
+    private final EmptyPlan empty;
     private volatile @Nullable RebalancePlan last;
 
     /** The bytes of the moves that were begun since the disks were last in balance. */
     private long begunBytes;
+
+    private record Inputs(boolean byBytes, RebalancePreference preference, int reportingDisks, boolean allOnTrack) {}
 
     /** @param policies the names of the configured protection policies */
     Rebalancer(
@@ -71,6 +75,7 @@ final class Rebalancer implements Step, Measured {
         this.groups = groups;
         this.statuses = statuses;
         this.policies = policies;
+        this.empty = new EmptyPlan(ticker);
         this.closed = Sightings.ofClosedVolumes(ticker);
         gauge("coffer.rebalance.left.bytes", "Bytes that rebalancing has yet to move", RebalancePlan::leftBytes);
         gauge(
@@ -105,6 +110,7 @@ final class Rebalancer implements Step, Measured {
     public Progress run() throws MetadataUnavailableException, RefusedException, InterruptedException {
         if (!groups.leads(GroupId.SYSTEM)) {
             last = null;
+            empty.forget();
             begunBytes = 0;
             return Progress.DONE;
         }
@@ -112,11 +118,21 @@ final class Rebalancer implements Step, Measured {
         RebalancePreference preference = RebalancePreference.read(calls.systemGroup());
         ClusterMap map = calls.map();
         closed.follow(map);
-        MemberSizes sizes = new MemberSizes(statuses.all(map));
+        List<DiskStatus> reports = statuses.all(map);
+        Inputs inputs = new Inputs(
+                byBytes,
+                preference,
+                reports.size(),
+                map.volumesBehind().stream().allMatch(Volume::isOnTrack));
+        if (empty.holds(map, inputs)) {
+            return Progress.DONE;
+        }
+        MemberSizes sizes = new MemberSizes(reports);
         RebalancePlan plan = RebalancePlanner.plan(map, byBytes ? sizes : MemberSizes.UNKNOWN, preference);
         last = plan;
         if (plan.state() != RebalancePlan.State.RUNNING) {
             begunBytes = plan.state() == RebalancePlan.State.WAITING ? begunBytes : 0;
+            empty.remember(map, inputs);
             return Progress.DONE;
         }
         Predicate<Volume> isUnneeded = UnusedVolumes.unneeded(map, policies.get());

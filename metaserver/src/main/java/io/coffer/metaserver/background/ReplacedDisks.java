@@ -2,16 +2,12 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.Member;
-import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.NodeCommand.RemoveDisk;
 import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +40,9 @@ final class ReplacedDisks implements Step {
 
     static List<Disk> of(ClusterMap map) {
         return map.disks().values().stream()
-                .filter(disk -> disk.state() == Disk.State.FAILED && isReplaced(map, disk) && !isUsed(map, disk.id()))
+                .filter(disk -> disk.state() == Disk.State.FAILED
+                        && isReplaced(map, disk)
+                        && map.volumesOn(disk.id()).isEmpty())
                 .toList();
     }
 
@@ -55,16 +53,5 @@ final class ReplacedDisks implements Step {
                                 .anyMatch(disk -> disk.state() != Disk.State.FAILED
                                         && disk.node().equals(lost.node())
                                         && disk.path().equals(lost.path()));
-    }
-
-    private static boolean isUsed(ClusterMap map, DiskId disk) {
-        return map.volumes().values().stream()
-                .flatMap(volume -> volume.members().stream())
-                .anyMatch(member -> member.disk().equals(disk) || Objects.equals(disk, previous(member)));
-    }
-
-    private static @Nullable DiskId previous(Member member) {
-        Member.Location previous = member.previous();
-        return previous == null ? null : previous.disk();
     }
 }

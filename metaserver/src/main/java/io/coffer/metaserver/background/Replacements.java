@@ -9,10 +9,12 @@ import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.placement.DiskChoice;
 import io.coffer.common.placement.DiskRoom;
 import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.repair.Completeness;
+import io.coffer.common.repair.RepairCapacity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,6 +25,7 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plans which volume members move to another disk: those that are gone, those on a disk that is too full, and those on draining disks.
@@ -36,10 +39,14 @@ import java.util.stream.IntStream;
  */
 final class Replacements {
     private final ClusterMap map;
-    private final DiskChoice choice;
     private final DiskRoom room;
     private final Set<StalledMembers.Slot> stalled;
     private final Map<DiskId, Integer> filling = new HashMap<>();
+    private final Map<NodeId, Integer> fillingOnNode = new HashMap<>();
+    private final RepairCapacity capacity;
+
+    /** Null until a member needs a disk, because it counts the members of all volumes. */
+    private @Nullable DiskChoice counted;
 
     /** New disks for members of one volume, as the argument of UpdateVolume. */
     record Move(Volume before, Volume after) {
@@ -78,10 +85,9 @@ final class Replacements {
     private Replacements(ClusterMap map, MemberSizes sizes, Set<StalledMembers.Slot> stalled) {
         this.map = map;
         this.stalled = stalled;
+        this.capacity = new RepairCapacity(map, sizes);
         this.room = new DiskRoom(map, sizes);
-        this.choice = new DiskChoice(map);
-        for (Volume volume : map.volumes().values()) {
-            choice.count(volume.members());
+        for (Volume volume : map.volumesBehind()) {
             // A member that waits for its sources takes no bandwidth, and must not keep other volumes from its disk.
             // Nor does repair wait for rebalancing.
             boolean hasSources = map.countCurrent(volume) >= volume.scheme().readQuorum()
@@ -89,6 +95,7 @@ final class Replacements {
             for (Member member : volume.members()) {
                 if (hasSources && member.isBehindFromTheStart() && !member.rebalancing()) {
                     filling.merge(member.disk(), 1, Integer::sum);
+                    fillingOnNode.merge(member.node(), 1, Integer::sum);
                 }
             }
         }
@@ -96,16 +103,16 @@ final class Replacements {
 
     /** @param limit the maximum number of moves */
     static Plan of(ClusterMap map, MemberSizes sizes, Set<StalledMembers.Slot> stalled, int limit) {
-        return new Replacements(map, sizes, stalled).plan(limit);
+        return map.unsettledVolumes().isEmpty()
+                ? new Plan(List.of(), 0)
+                : new Replacements(map, sizes, stalled).plan(limit);
     }
 
     private Plan plan(int limit) {
         List<Request> requests = new ArrayList<>();
-        List<Volume> settled = new ArrayList<>();
-        for (Volume volume : map.volumes().values()) {
-            if (!requests.addAll(requests(volume))) {
-                settled.add(volume);
-            }
+        int requesting = 0;
+        for (Volume volume : map.unsettledVolumes()) {
+            requesting += requests.addAll(requests(volume)) ? 1 : 0;
         }
         requests.sort(Comparator.comparing(Request::reason)
                 .thenComparingInt(Request::spare)
@@ -119,8 +126,16 @@ final class Replacements {
                 toMove(request).ifPresent(moves::add);
             }
         }
-        int waiting = map.volumes().size() - settled.size() - moves.size();
-        return new Plan(moves, waiting);
+        return new Plan(moves, requesting - moves.size());
+    }
+
+    private DiskChoice choice() {
+        if (counted == null) {
+            DiskChoice choice = new DiskChoice(map);
+            map.volumes().values().forEach(volume -> choice.count(volume.members()));
+            counted = choice;
+        }
+        return counted;
     }
 
     /** A volume may have several requests, so that a member without a target disk does not block the others. */
@@ -257,7 +272,7 @@ final class Replacements {
     private Optional<Move> toMove(Request request) {
         // A volume that tolerates no further failure does not queue behind those with more redundancy.
         boolean isUrgent = request.reason() != Reason.DRAINING && request.spare() <= 0;
-        int maxFilling = isUrgent ? Limits.URGENT_FILLING_PER_DISK : Limits.FILLING_PER_DISK;
+        int maxFilling = isUrgent ? Limits.URGENT_FILLING_PER_DISK : RepairCapacity.FILLING_PER_DISK;
         Volume after = request.volume();
         long bytes = room.memberBytes(request.volume());
         for (int index : request.slots()) {
@@ -306,13 +321,20 @@ final class Replacements {
                 staying.add(member.disk());
             }
         }
-        Spread spread = choice.spread(VolumeKind.of(volume)).at(index);
-        return choice.best(
-                spread,
-                staying,
-                disk -> allowed.test(disk)
-                        && !taken.contains(disk.id())
-                        && (spread.admits(disk.id(), others) || spread.together(disk.id(), leaving)));
+        Spread spread = choice().spread(VolumeKind.of(volume)).at(index);
+        return choice().best(
+                        spread,
+                        staying,
+                        disk -> allowed.test(disk)
+                                && !taken.contains(disk.id())
+                                && (spread.admits(disk.id(), others) || spread.together(disk.id(), leaving)),
+                        map.isGone(volume.members().get(index).location()) ? this::delay : _ -> 0);
+    }
+
+    /** A rebuild ends with its slowest node, so nodes get lost members in proportion to their bandwidth, and their idle disks first. */
+    private double delay(Disk disk) {
+        double members = 1 + fillingOnNode.getOrDefault(disk.node(), 0) + filling.getOrDefault(disk.id(), 0);
+        return members / capacity.bandwidth(disk.node());
     }
 
     private boolean canFill(Disk disk, int maxFilling) {
@@ -324,7 +346,8 @@ final class Replacements {
         List<Member> members = new ArrayList<>(volume.members());
         members.set(index, new Member(disk.node(), disk.id()));
         filling.merge(disk.id(), 1, Integer::sum);
-        choice.count(disk.id(), members);
+        fillingOnNode.merge(disk.node(), 1, Integer::sum);
+        choice().count(disk.id(), members);
         return new Volume(volume.id(), volume.epoch(), volume.policy(), volume.scheme(), volume.state(), members);
     }
 }

@@ -6,37 +6,55 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.time.Ticker;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** Remembers since when a job has seen volumes or disks in a certain state without interruption. Used by one thread. */
 final class Sightings<K> {
     private final Ticker ticker;
-    private final Function<ClusterMap, Stream<K>> inState;
-    private Map<K, Long> sinceNanos = Map.of();
+    private final BiFunction<ClusterMap, ClusterMap, Stream<K>> changed;
+    private final BiPredicate<ClusterMap, K> isInState;
+    private final Map<K, Long> sinceNanos = new HashMap<>();
+    private ClusterMap seen = ClusterMap.EMPTY;
 
-    private Sightings(Ticker ticker, Function<ClusterMap, Stream<K>> inState) {
+    /** @param changed returns the keys whose state may differ between an earlier and a later map */
+    private Sightings(
+            Ticker ticker,
+            BiFunction<ClusterMap, ClusterMap, Stream<K>> changed,
+            BiPredicate<ClusterMap, K> isInState) {
         this.ticker = ticker;
-        this.inState = inState;
+        this.changed = changed;
+        this.isInState = isInState;
     }
 
     static Sightings<VolumeId> ofClosedVolumes(Ticker ticker) {
         return new Sightings<>(
-                ticker,
-                map -> map.volumes().values().stream()
-                        .filter(volume -> volume.state() == Volume.State.CLOSED)
-                        .map(Volume::id));
+                ticker, (earlier, later) -> later.volumesSince(earlier).keys(), (map, id) -> {
+                    Volume volume = map.volumes().get(id);
+                    return volume != null && volume.state() == Volume.State.CLOSED;
+                });
     }
 
     static Sightings<DiskId> ofDrainingDisks(Ticker ticker) {
-        return new Sightings<>(ticker, map -> map.disks().keySet().stream().filter(map::isDraining));
+        return new Sightings<>(
+                ticker,
+                (earlier, later) -> Stream.concat(earlier.disks().keySet().stream(), later.disks().keySet().stream()),
+                ClusterMap::isDraining);
     }
 
     void follow(ClusterMap map) {
         long now = ticker.nanos();
-        sinceNanos = inState.apply(map).collect(Collectors.toMap(key -> key, key -> sinceNanos.getOrDefault(key, now)));
+        changed.apply(seen, map).forEach(key -> {
+            if (isInState.test(map, key)) {
+                sinceNanos.putIfAbsent(key, now);
+            } else {
+                sinceNanos.remove(key);
+            }
+        });
+        seen = map;
     }
 
     boolean hasLasted(K key, Duration time) {

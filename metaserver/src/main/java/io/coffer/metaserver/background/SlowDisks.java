@@ -84,19 +84,29 @@ final class SlowDisks {
         reviewedNanos = now;
         tracks.keySet().retainAll(map.disks().keySet());
         List<Disk> measured = new ArrayList<>();
+        List<Disk> suspects = new ArrayList<>();
         for (DiskStatus status : statuses) {
             Disk disk = map.disks().get(status.disk());
             if (disk != null
                     && status.accessMicros() > 0
                     && disk.isInUse(map.nodes().get(disk.node()))) {
-                track(disk).micros = status.accessMicros();
+                Track track = track(disk);
+                track.micros = status.accessMicros();
+                if (disk.slow() || track.micros >= LEAST_MICROS) {
+                    suspects.add(disk);
+                } else {
+                    track.contradictedNanos = 0;
+                }
                 measured.add(disk);
             }
+        }
+        if (suspects.isEmpty()) {
+            return;
         }
         Times active = times(measured);
         Times remembered = Times.of(tracks.values().stream());
         Map<NodeId, List<Disk>> byNode = measured.stream().collect(Collectors.groupingBy(Disk::node));
-        for (Disk disk : measured) {
+        for (Disk disk : suspects) {
             Track track = track(disk);
             boolean slow = disk.slow()
                     ? isStillSlow(track.micros, remembered)

@@ -34,7 +34,7 @@ final class StalledMembers {
         long now = ticker.nanos();
         Map<Slot, Long> waiting = new HashMap<>();
         Set<Slot> stalled = new HashSet<>();
-        for (Volume volume : map.volumes().values()) {
+        for (Volume volume : map.volumesBehind()) {
             for (Member member : volume.members()) {
                 if (member.isCurrent() || !map.answers(member.location())) {
                     continue;

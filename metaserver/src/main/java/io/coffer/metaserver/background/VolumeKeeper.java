@@ -11,13 +11,17 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.VolumeCommand.UpdateVolume;
 import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.time.Ticker;
-import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +35,9 @@ import org.slf4j.LoggerFactory;
 final class VolumeKeeper implements Step {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeKeeper.class);
 
+    /** The open volumes of a kind whose size one round checks. */
+    private static final int MEASURED_PER_ROUND = 128;
+
     /** The passes after a cluster's first volume in which its other dataservers are expected. */
     private static final int EAGER_PASSES = 50;
 
@@ -41,6 +48,11 @@ final class VolumeKeeper implements Step {
     private final boolean isOneProcess;
     private final DiskReporter.Statuses statuses;
     private final Sightings<VolumeId> closed;
+    private final Ticker ticker;
+    private final Map<VolumeKind, EmptyPlan> emptyPlans = new HashMap<>();
+    private long rounds;
+
+    private record Inputs(int clusterVersion, List<VolumeId> open) {}
 
     VolumeKeeper(
             Calls calls,
@@ -50,6 +62,7 @@ final class VolumeKeeper implements Step {
             Supplier<List<String>> policies,
             boolean isOneProcess) {
         this.statuses = statuses;
+        this.ticker = ticker;
         this.closed = Sightings.ofClosedVolumes(ticker);
         this.isOneProcess = isOneProcess;
         this.calls = calls;
@@ -92,30 +105,47 @@ final class VolumeKeeper implements Step {
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         MemberSizes sizes = new MemberSizes(statuses.all(map));
         closed.follow(map);
+        int version = calls.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version();
+        Set<VolumeKind> kinds = WantedVolumes.kinds(map, configured);
+        emptyPlans.keySet().retainAll(kinds);
+        rounds++;
         boolean changed = false;
-        for (VolumeKind kind : WantedVolumes.kinds(map, configured)) {
-            String policy = kind.toString();
-            List<Volume> full = new ArrayList<>();
-            List<Volume> spare = new ArrayList<>();
-            for (Volume volume : map.volumes().values()) {
-                OptionalLong bytes = volume.policy().equals(policy) ? sizes.of(volume) : OptionalLong.empty();
-                if (bytes.isEmpty()) {
-                    continue;
-                }
-                long limit = MemberSizes.closingBytes(map, volume);
-                if (volume.state() == Volume.State.OPEN
-                        && bytes.getAsLong() >= limit
-                        && full.size() < Limits.VOLUMES_PER_STEP) {
-                    full.add(volume);
-                } else if (bytes.getAsLong() < limit / 2
-                        && closed.hasLasted(volume.id(), Limits.REOPENED_AFTER)
-                        && volume.members().stream().allMatch(Member::isCurrent)) {
-                    spare.add(volume);
-                }
+        for (VolumeKind kind : kinds) {
+            List<Volume> full = version >= KnownVersions.DISK_FAULTS ? full(map, sizes, kind) : List.of();
+            EmptyPlan empty = emptyPlans.computeIfAbsent(kind, _ -> new EmptyPlan(ticker));
+            Inputs inputs = new Inputs(version, map.openVolumeIds(kind.toString()));
+            if (full.isEmpty() && empty.holds(map, inputs)) {
+                continue;
             }
-            boolean closes = !full.isEmpty() && calls.hasReached(KnownVersions.DISK_FAULTS);
-            changed |= WantedVolumes.renew(calls, map, kind, closes ? full : List.of(), spare);
+            empty.forget();
+            if (WantedVolumes.renew(calls, map, kind, full, spare(map, sizes, kind))) {
+                changed = true;
+            } else {
+                empty.remember(map, inputs);
+            }
         }
         return changed;
+    }
+
+    /** Finds open volumes that have reached their size. In a large cluster, each round measures another part of them. */
+    private List<Volume> full(ClusterMap map, MemberSizes sizes, VolumeKind kind) {
+        List<Volume> open = map.openVolumes(kind.toString());
+        int parts = Math.max(1, Math.ceilDiv(open.size(), MEASURED_PER_ROUND));
+        return IntStream.iterate(Math.floorMod(rounds, parts), at -> at < open.size(), at -> at + parts)
+                .mapToObj(open::get)
+                .filter(volume -> sizes.of(volume).orElse(0) >= MemberSizes.closingBytes(map, volume))
+                .sorted(Comparator.comparing(Volume::id))
+                .limit(Limits.VOLUMES_PER_STEP)
+                .toList();
+    }
+
+    private List<Volume> spare(ClusterMap map, MemberSizes sizes, VolumeKind kind) {
+        String policy = kind.toString();
+        return map.volumes().values().stream()
+                .filter(volume ->
+                        volume.policy().equals(policy) && closed.hasLasted(volume.id(), Limits.REOPENED_AFTER))
+                .filter(volume -> sizes.of(volume).orElse(Long.MAX_VALUE) < MemberSizes.closingBytes(map, volume) / 2)
+                .filter(volume -> volume.members().stream().allMatch(Member::isCurrent))
+                .toList();
     }
 }

@@ -73,6 +73,11 @@ public final class GroupMachine implements AutoCloseable {
     private volatile ChangesHash changes = ChangesHash.NONE;
     private volatile Optional<Difference> difference = Optional.empty();
 
+    /** The machine of the system group. */
+    public GroupMachine(GroupStore store, SystemGroupQueries queries) {
+        this(store, new SystemGroupRules(queries.map()), queries);
+    }
+
     public GroupMachine(GroupStore store, GroupRules rules, GroupQueries queries) {
         this.store = store;
         this.rules = rules;
@@ -103,7 +108,7 @@ public final class GroupMachine implements AutoCloseable {
                 GroupStore.open(directory, group.isSystem() ? GroupKind.SYSTEM : GroupKind.BUCKET, resources);
         try {
             return group.isSystem()
-                    ? new GroupMachine(store, new SystemGroupRules(), new SystemGroupQueries(map, nodes))
+                    ? new GroupMachine(store, new SystemGroupQueries(map, nodes))
                     : new GroupMachine(store, new BucketGroupRules(group), new BucketGroupQueries());
         } catch (RuntimeException e) {
             store.abandon();

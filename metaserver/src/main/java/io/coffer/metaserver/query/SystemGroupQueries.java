@@ -18,6 +18,7 @@ import io.coffer.metaserver.state.bucket.BucketQueries;
 import io.coffer.metaserver.state.bucket.ConversionRules;
 import io.coffer.metaserver.state.bucket.QuotaRules;
 import io.coffer.metaserver.state.cluster.ClusterQueries;
+import io.coffer.metaserver.state.cluster.CommittedMap;
 import io.coffer.metaserver.state.cluster.MapChanges;
 import io.coffer.metaserver.state.identity.IdentityQueries;
 import io.coffer.metaserver.state.rate.RateRules;
@@ -42,10 +43,10 @@ public final class SystemGroupQueries implements GroupQueries {
     private final ReplyMemory memory = new ReplyMemory();
 
     private final MapListener listener;
+    private final CommittedMap map = new CommittedMap();
     private final ClusterQueries cluster;
 
     // The applier's.
-    private long revision;
     private @Nullable ClusterMapDelta committing;
 
     public SystemGroupQueries(MapListener listener) {
@@ -55,13 +56,17 @@ public final class SystemGroupQueries implements GroupQueries {
     /** @param nodes which versions of the cluster they know */
     public SystemGroupQueries(MapListener listener, NodeVersions nodes) {
         this.listener = listener;
-        cluster = new ClusterQueries(nodes::current);
+        cluster = new ClusterQueries(nodes::current, map);
+    }
+
+    /** The map that follows the commits of this group, which its rules share. */
+    public CommittedMap map() {
+        return map;
     }
 
     @Override
     public void opened(GroupStore store) {
-        revision = MapChanges.revision(store.begin());
-        listener.opened(revision);
+        listener.opened(MapChanges.revision(store.begin()));
     }
 
     @Override
@@ -69,14 +74,14 @@ public final class SystemGroupQueries implements GroupQueries {
         if (changes.touches(REMEMBERED)) {
             memory.startChange();
         }
-        committing = MapChanges.of(changes, revision);
+        committing = map.committing(changes);
     }
 
     @Override
     public void committed() {
         ClusterMapDelta delta = committing;
         if (delta != null) {
-            revision = delta.revision();
+            map.committed();
             listener.changed(delta);
         }
     }

@@ -24,6 +24,7 @@ import io.coffer.metaserver.state.bucket.ConversionRules;
 import io.coffer.metaserver.state.bucket.ProtectionRules;
 import io.coffer.metaserver.state.bucket.QuotaRules;
 import io.coffer.metaserver.state.cluster.ClusterRules;
+import io.coffer.metaserver.state.cluster.CommittedMap;
 import io.coffer.metaserver.state.cluster.NodeRules;
 import io.coffer.metaserver.state.cluster.VolumeRules;
 import io.coffer.metaserver.state.identity.IdentityRules;
@@ -33,6 +34,12 @@ import io.coffer.metaserver.store.Transaction;
 
 /** Dispatches the commands of the system group to their rules. */
 public final class SystemGroupRules implements GroupRules {
+    private final CommittedMap map;
+
+    public SystemGroupRules(CommittedMap map) {
+        this.map = map;
+    }
+
     @Override
     public Reply apply(Transaction tx, Stamp stamp, RequestId request, Command<?> command) throws RefusedException {
         UsageRules.prepareFor(tx, stamp, command);
@@ -47,7 +54,7 @@ public final class SystemGroupRules implements GroupRules {
             case SetRates c -> RateRules.apply(tx, c);
             case QuotaCommand<?> c -> QuotaRules.apply(tx, stamp, c);
             case UsageCommand<?> c -> UsageRules.apply(tx, stamp, c);
-            case NodeCommand<?> c -> NodeRules.apply(tx, stamp, c);
+            case NodeCommand<?> c -> NodeRules.apply(tx, map, stamp, c);
             case VolumeCommand<?> c -> VolumeRules.apply(tx, stamp, c);
             default -> throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a command of the system group");
         };

@@ -133,6 +133,11 @@ public final class Transaction implements Reader {
         return range.isEmpty() ? stored : new MergedRows<>(view, stored, range);
     }
 
+    /** The stored rows, without the changes of this transaction. */
+    public Reader committed() {
+        return new Transaction(store);
+    }
+
     /** Whether any row of these families was changed. */
     public boolean touches(Family... families) {
         for (Family family : families) {

@@ -7,6 +7,7 @@ import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.repair.RepairCapacity;
 import io.coffer.common.time.ManualTime;
 import java.time.Duration;
 import java.util.HashSet;
@@ -199,12 +200,12 @@ final class ReplacementsTest {
         }
         topology.set(1, Node.State.LOST);
         Replacements.Plan plan = plan(topology);
-        assertThat(plan.moves()).hasSize(Limits.FILLING_PER_DISK);
-        assertThat(plan.waiting()).isEqualTo(5 - Limits.FILLING_PER_DISK);
+        assertThat(plan.moves()).hasSize(RepairCapacity.FILLING_PER_DISK);
+        assertThat(plan.waiting()).isEqualTo(5 - RepairCapacity.FILLING_PER_DISK);
         plan.moves().forEach(topology::apply);
         assertThat(plan(topology).moves()).isEmpty();
         topology.allCaughtUp();
-        assertThat(plan(topology).moves()).hasSize(Limits.FILLING_PER_DISK);
+        assertThat(plan(topology).moves()).hasSize(RepairCapacity.FILLING_PER_DISK);
     }
 
     @Test

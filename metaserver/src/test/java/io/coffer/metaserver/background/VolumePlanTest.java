@@ -6,6 +6,7 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.VolumeId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -186,5 +187,20 @@ final class VolumePlanTest {
     @Test
     void aStepIsBounded() {
         assertThat(Topology.racks(10, 5, 10).missing(3, 5)).hasSize(5);
+    }
+
+    @Test
+    void theSuccessorsOfClosedVolumesUseOtherDisks() {
+        Topology cluster = Topology.racks(10, 10, 3);
+        for (int oldest = 1; oldest <= 160; oldest++) {
+            cluster.fill("ec-4+2", 100);
+            cluster.volumes.compute(new VolumeId(oldest), (_, volume) -> volume.with(Volume.State.CLOSED));
+        }
+
+        assertThat(cluster.volumes.values().stream()
+                        .map(volume -> Set.copyOf(volume.disks()))
+                        .distinct()
+                        .count())
+                .isGreaterThan(180);
     }
 }

@@ -43,7 +43,6 @@ import io.coffer.metaserver.query.BucketGroupQueries;
 import io.coffer.metaserver.query.MapListener;
 import io.coffer.metaserver.query.SystemGroupQueries;
 import io.coffer.metaserver.rules.BucketGroupRules;
-import io.coffer.metaserver.rules.SystemGroupRules;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.content.ReclaimRows;
 import io.coffer.metaserver.state.content.StandInQueue;
@@ -194,7 +193,7 @@ public final class TestGroup implements AutoCloseable {
 
     private GroupMachine openMachine() {
         return group.isSystem()
-                ? new GroupMachine(store, new SystemGroupRules(), new SystemGroupQueries(map))
+                ? new GroupMachine(store, new SystemGroupQueries(map))
                 : new GroupMachine(store, new BucketGroupRules(group), new BucketGroupQueries());
     }
 

@@ -38,7 +38,11 @@ final class MemoryGroup implements AutoCloseable {
         store = new MemoryGroupStore(id.isSystem() ? GroupKind.SYSTEM : GroupKind.BUCKET);
         queries = id.isSystem() ? new SystemGroupQueries(MapListener.NONE, nodes) : new BucketGroupQueries();
         machine = new GroupMachine(
-                store.rows(), id.isSystem() ? new SystemGroupRules() : new BucketGroupRules(id), queries);
+                store.rows(),
+                queries instanceof SystemGroupQueries system
+                        ? new SystemGroupRules(system.map())
+                        : new BucketGroupRules(id),
+                queries);
     }
 
     GroupMachine machine() {

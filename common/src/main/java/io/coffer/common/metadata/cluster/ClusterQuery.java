@@ -7,10 +7,15 @@ import io.coffer.proto.metadata.QueryMessages;
 
 /** Queries about the cluster as a whole: its id, its version, its join tokens and its named values. */
 public sealed interface ClusterQuery<R extends Reply> extends SystemGroupQuery<R> {
-    record GetClusterMap() implements ClusterQuery<ClusterMapReply> {
+    /** @param revisionOnly whether the reply may be a map without entries, which only tells the revision */
+    record GetClusterMap(boolean revisionOnly) implements ClusterQuery<ClusterMapReply> {
+        public GetClusterMap() {
+            this(false);
+        }
+
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getGetClusterMapBuilder();
+            envelope.getGetClusterMapBuilder().setRevisionOnly(revisionOnly);
         }
     }
 

@@ -49,6 +49,21 @@ public final class ClusterMapWatch implements Closeable {
         return map;
     }
 
+    /** Waits for a map with at least this revision; empty if none arrives in time. */
+    Optional<ClusterMap> await(long revision, Duration atMost) {
+        lock.lock();
+        try {
+            for (long left = atMost.toNanos(); map.revision() < revision && left > 0; ) {
+                left = changed.awaitNanos(left);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            lock.unlock();
+        }
+        return Optional.of(map).filter(newest -> newest.revision() >= revision);
+    }
+
     /** Has a listener called with every newer map from now on. */
     public void listen(Consumer<ClusterMap> listener) {
         listeners.add(listener);
@@ -114,7 +129,7 @@ public final class ClusterMapWatch implements Closeable {
         }
     }
 
-    /** One change of all that have arrived: a large map is dear to copy. */
+    /** Merges all changes that have arrived, so that the listeners run once for them. */
     private static ClusterMapDelta gather(ClusterMapDelta first, MapUpdates updates, MapStream stream)
             throws InterruptedException {
         ClusterMapDelta all = first;

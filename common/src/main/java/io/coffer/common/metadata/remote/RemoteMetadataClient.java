@@ -1,6 +1,7 @@
 package io.coffer.common.metadata.remote;
 
 import com.google.protobuf.MessageLite;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.id.GroupId;
@@ -13,6 +14,8 @@ import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.cluster.ClusterMapReply;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.Heartbeat;
 import io.coffer.common.metadata.cluster.TimeReply;
 import io.coffer.common.metadata.wire.MetadataCodec;
@@ -44,6 +47,11 @@ import org.jspecify.annotations.Nullable;
  * quick.
  */
 public final class RemoteMetadataClient implements MetadataClient, Closeable {
+    /** A map with fewer volumes is simply fetched, which never waits for the watch. */
+    private static final int LARGE_MAP_VOLUMES = 500;
+
+    private static final Duration WATCH_PATIENCE = Duration.ofMillis(100);
+
     private final Settings settings;
     private final Ticker ticker;
     private final GroupTime time = new GroupTime();
@@ -109,7 +117,32 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
     }
 
     @Override
+    @SuppressWarnings("unchecked") // A query's type parameter is the type of its reply.
     public <R extends Reply> CompletableFuture<R> query(GroupId group, Query<R> query) {
+        return query instanceof ClusterQuery.GetClusterMap
+                        && watch.current().volumes().size() >= LARGE_MAP_VOLUMES
+                ? (CompletableFuture<R>) confirmedMap(group)
+                : send(group, query);
+    }
+
+    /** Asks the leader only for its revision, and answers with the watched map once that is as new. Otherwise it fetches the whole map. */
+    private CompletableFuture<ClusterMapReply> confirmedMap(GroupId group) {
+        long known = watch.current().revision();
+        return send(group, new ClusterQuery.GetClusterMap(true))
+                .thenComposeAsync(
+                        reply -> {
+                            long revision = reply.map().revision();
+                            // A revision that has fallen belongs to restored metadata.
+                            Optional<ClusterMap> watched =
+                                    revision < known ? Optional.empty() : watch.await(revision, WATCH_PATIENCE);
+                            return watched.isPresent()
+                                    ? CompletableFuture.completedFuture(new ClusterMapReply(watched.get()))
+                                    : send(group, new ClusterQuery.GetClusterMap());
+                        },
+                        Thread::startVirtualThread);
+    }
+
+    private <R extends Reply> CompletableFuture<R> send(GroupId group, Query<R> query) {
         QueryRequest message = QueryRequest.newBuilder()
                 .setGroup(group.value())
                 .setQuery(MetadataCodec.encode(query))

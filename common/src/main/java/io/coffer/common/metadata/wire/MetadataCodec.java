@@ -230,7 +230,8 @@ public final class MetadataCodec {
             case GET_BUCKET_DOCUMENT -> BucketQuery.GetBucketDocument.fromMessage(m.getGetBucketDocument());
             case LIST_PURGES -> new BucketQuery.ListPurges();
             case GET_USAGE -> GetUsage.fromMessage(m.getGetUsage());
-            case GET_CLUSTER_MAP -> new ClusterQuery.GetClusterMap();
+            case GET_CLUSTER_MAP ->
+                new ClusterQuery.GetClusterMap(m.getGetClusterMap().getRevisionOnly());
             case GET_DEFAULT_POLICIES -> new BucketQuery.GetDefaultPolicies();
             case GET_MEMBER_MARKS -> ClusterQuery.GetMemberMarks.fromMessage(m.getGetMemberMarks());
             case LIST_TOKENS -> new ClusterQuery.ListTokens();

@@ -74,6 +74,10 @@ final class Layout {
                 .filter(node -> node.role() == Node.Role.METASERVER && node.state() != Node.State.LOST);
     }
 
+    ClusterMap map() {
+        return map;
+    }
+
     FailureDomains domains() {
         return domains;
     }

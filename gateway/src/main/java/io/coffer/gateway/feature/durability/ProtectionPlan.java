@@ -11,6 +11,7 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.SiteTerm;
 import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.placement.MemberSizes;
 import io.coffer.gateway.store.placement.UsableSpace;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,8 +47,11 @@ public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
             String leastDurable,
             List<String> notes) {}
 
-    /** @param configured the name of the policy that the store is configured with */
-    public static ProtectionPlan of(ClusterMap map, ProtectionPolicy policy, String configured) {
+    /**
+     * @param reports the reports of the dataservers, which tell their bandwidth for repair and the sizes of members
+     * @param configured the name of the policy that the store is configured with
+     */
+    public static ProtectionPlan of(ClusterMap map, MemberSizes reports, ProtectionPolicy policy, String configured) {
         Layout layout = new Layout(map, policy, configured);
         FailureDomains domains = layout.domains();
         List<String> lacks = policy.kinds().stream()
@@ -61,7 +65,7 @@ public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
                 .map(level -> Losses.of(layout, policy, level))
                 .toList();
         Durability durability =
-                Durability.of(layout, policy, Losses.rebuilds(domains, large, FailureDomain.DISK, 1) > 0);
+                Durability.of(layout, reports, policy, Losses.rebuilds(domains, large, FailureDomain.DISK, 1) > 0);
         return new ProtectionPlan(
                 lacks,
                 Optional.of(new Outlook(

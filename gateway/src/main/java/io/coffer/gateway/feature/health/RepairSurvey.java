@@ -58,7 +58,7 @@ public record RepairSurvey(Map<NodeId, List<DiskStatus>> answers, List<Node> sil
     }
 
     private static boolean hasMembers(ClusterMap map, Node node) {
-        return map.volumes().values().stream()
+        return map.volumesOn(node.id()).stream()
                 .flatMap(volume -> volume.members().stream())
                 .anyMatch(member -> member.node().equals(node.id()));
     }
@@ -98,9 +98,12 @@ public record RepairSurvey(Map<NodeId, List<DiskStatus>> answers, List<Node> sil
                         check.lateSeconds()));
     }
 
+    public List<DiskStatus> disks() {
+        return answers.values().stream().flatMap(List::stream).toList();
+    }
+
     public DrainForecast drains(ClusterMap map) {
-        return new DrainForecast(
-                map, answers.values().stream().flatMap(List::stream).toList());
+        return new DrainForecast(map, disks());
     }
 
     Optional<List<DiskStatus>> of(NodeId node) {
@@ -108,7 +111,7 @@ public record RepairSurvey(Map<NodeId, List<DiskStatus>> answers, List<Node> sil
     }
 
     public RepairOutlook outlook(ClusterMap map, StandInBacklog standIns) {
-        List<DiskStatus> disks = answers.values().stream().flatMap(List::stream).toList();
+        List<DiskStatus> disks = disks();
         RepairOutlook outlook = RepairOutlook.of(map, disks, standIns);
         boolean complete = silent.isEmpty()
                 && disks.stream().noneMatch(disk -> disk.repair().counting());

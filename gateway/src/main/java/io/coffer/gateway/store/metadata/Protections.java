@@ -6,7 +6,6 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.PolicyNames;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
-import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -135,10 +134,6 @@ public final class Protections {
 
     /** The number of volumes of a kind that take new extents. */
     public static long openVolumes(ClusterMap map, VolumeKind kind) {
-        String text = kind.toString();
-        return map.volumes().values().stream()
-                .filter(volume ->
-                        volume.state() == Volume.State.OPEN && volume.policy().equals(text))
-                .count();
+        return map.openVolumes(kind.toString()).size();
     }
 }

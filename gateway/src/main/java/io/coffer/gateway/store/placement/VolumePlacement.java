@@ -14,17 +14,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Chooses volumes for new extents from one cluster map. The candidates are computed once for each policy, so the cost of a choice
- * does not grow with the number of volumes. Thread-safe.
+ * Chooses volumes for new extents from one cluster map. The open volumes of a policy are divided into sections, which take turns. A section is
+ * ranked when it is first needed, so neither a choice nor a new map costs more in a larger cluster, as long as most sections have a preferred
+ * volume. Thread-safe.
  */
 public final class VolumePlacement {
+    private static final int SECTION_VOLUMES = 256;
+
+    /** The consecutive extents that go to one section. */
+    private static final int SECTION_TURNS = 128;
+
     private final ClusterMap map;
-    private final Map<String, Candidates> byPolicy = new ConcurrentHashMap<>();
+    private final Map<Section, Candidates> ranked = new ConcurrentHashMap<>();
+
+    private record Section(String policy, int number, int count) {}
 
     /**
      * Where an extent may go.
@@ -37,7 +46,7 @@ public final class VolumePlacement {
             String policy, Predicate<Volume> refused, Predicate<Member.Location> avoided, boolean wholeOnly) {}
 
     /**
-     * The open volumes of a policy, as far as the map says.
+     * The volumes of a section, as far as the map says.
      *
      * @param preferred all members take writes, and none is on a draining, slow or nearly full disk
      * @param spared the other volumes whose members all take writes
@@ -76,35 +85,55 @@ public final class VolumePlacement {
      * @return empty if no volume has enough members that take writes
      */
     public Optional<Volume> choose(Request request, long turn, long nowMillis) {
-        Candidates candidates = byPolicy.computeIfAbsent(request.policy(), this::candidates);
         Predicate<Volume> isWhole = volume ->
                 !request.refused().test(volume) && isWhole(volume, writableSlots(map, volume, request.avoided()));
-        Optional<Volume> whole = candidates
-                .preferred()
-                .next(turn, nowMillis, isWhole)
-                .or(() -> candidates.spared().next(turn, nowMillis, isWhole));
+        Optional<Volume> whole = next(request.policy(), Candidates::preferred, turn, nowMillis, isWhole)
+                .or(() -> next(request.policy(), Candidates::spared, turn, nowMillis, isWhole));
         if (whole.isPresent() || request.wholeOnly()) {
             return whole;
         }
-        return candidates
-                .withQuorum()
-                .next(
-                        turn,
-                        nowMillis,
-                        volume -> !request.refused().test(volume)
-                                && volume.scheme().isWriteQuorum(writableSlots(map, volume, request.avoided())));
+        return next(
+                request.policy(),
+                Candidates::withQuorum,
+                turn,
+                nowMillis,
+                volume -> !request.refused().test(volume)
+                        && volume.scheme().isWriteQuorum(writableSlots(map, volume, request.avoided())));
+    }
+
+    /** Searches the volumes of one rank, beginning with the section whose turn it is. */
+    private Optional<Volume> next(
+            String policy, Function<Candidates, Rotation> rank, long turn, long nowMillis, Predicate<Volume> fits) {
+        int sections = Math.ceilDiv(map.openVolumeIds(policy).size(), SECTION_VOLUMES);
+        long run = turn / SECTION_TURNS;
+        Optional<Volume> found = Optional.empty();
+        for (int i = 0; i < sections && found.isEmpty(); i++) {
+            Section section = new Section(policy, Math.floorMod(run + i, sections), sections);
+            long turnInSection = run / sections * SECTION_TURNS + turn % SECTION_TURNS;
+            found = rank.apply(ranked.computeIfAbsent(section, this::candidates))
+                    .next(turnInSection, nowMillis, fits);
+        }
+        return found;
+    }
+
+    /** The number of sections that choices have needed so far. */
+    int rankedSections() {
+        return ranked.size();
     }
 
     private static boolean isWhole(Volume volume, IntPredicate writable) {
         return IntStream.range(0, volume.members().size()).allMatch(writable.or(volume.scheme()::isAsync));
     }
 
-    private Candidates candidates(String policy) {
+    private Candidates candidates(Section section) {
+        List<Volume> open = map.openVolumes(section.policy());
+        int from = open.size() * section.number() / section.count();
+        int to = open.size() * (section.number() + 1) / section.count();
         List<Volume> preferred = new ArrayList<>();
         List<Volume> spared = new ArrayList<>();
         List<Volume> withQuorum = new ArrayList<>();
-        for (Volume volume : map.volumes().values()) {
-            if (volume.state() != Volume.State.OPEN || !volume.policy().equals(policy) || !isInItsSites(map, volume)) {
+        for (Volume volume : open.subList(from, to)) {
+            if (!isInItsSites(map, volume)) {
                 continue;
             }
             IntPredicate writable = writableSlots(map, volume, place -> false);
@@ -130,9 +159,7 @@ public final class VolumePlacement {
 
     /** Where no volume takes writes: whether one would if its disks weren't full or read-only. */
     public static boolean isFull(ClusterMap map, String policy) {
-        return map.volumes().values().stream()
-                .filter(volume ->
-                        volume.state() == Volume.State.OPEN && volume.policy().equals(policy))
+        return map.openVolumes(policy).stream()
                 .anyMatch(volume -> isInItsSites(map, volume)
                         && volume.scheme().isWriteQuorum(volume.slots(member -> isThere(map, member))));
     }
@@ -147,10 +174,7 @@ public final class VolumePlacement {
             Disk disk = map.disks().get(member.disk());
             return disk != null && disk.isFull() || refusing.test(member.location());
         };
-        List<Volume> open = map.volumes().values().stream()
-                .filter(volume ->
-                        volume.state() == Volume.State.OPEN && volume.policy().equals(policy))
-                .toList();
+        List<Volume> open = map.openVolumes(policy);
         return !open.isEmpty()
                 && open.stream().allMatch(volume -> volume.members().stream().anyMatch(isFull));
     }

@@ -44,7 +44,7 @@ class RepairOperationsTest extends AdminFixture {
     @Test
     void redundancyIsNotWholeWhileADataserverCountsItsDamagedChunks() {
         group.given().node(new Node(new NodeId(new UUID(7, 7)), "site/rack/host", ""));
-        RepairReport counting = RepairReport.fromMessage(new RepairReport(0, 0, List.of(), true).toMessage());
+        RepairReport counting = RepairReport.fromMessage(new RepairReport(0, 0, List.of(), true, 0).toMessage());
         diskStatuses.add(new DiskStatus(new DiskId(new UUID(7, 8)), "/d", Disk.State.HEALTHY, 1, 1, 0, 0, "")
                 .withRepair(counting));
         assertThat(ok("GET", "/v1/status", "").get("redundancy").asString()).isEqualTo("DEGRADED");

@@ -11,6 +11,7 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.placement.MemberSizes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +62,7 @@ final class DurabilityPageTest {
 
     private static Durability durability(String scheme, int metaservers) {
         ProtectionPolicy policy = ProtectionPolicy.of(ProtectionScheme.parse(scheme));
-        return Durability.of(new Layout(cluster(metaservers), policy, scheme), policy, true);
+        return Durability.of(new Layout(cluster(metaservers), policy, scheme), MemberSizes.UNKNOWN, policy, true);
     }
 
     private static ClusterMap cluster(int metaservers) {

@@ -14,6 +14,7 @@ import io.coffer.common.cluster.Sites;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.placement.MemberSizes;
 import io.coffer.gateway.store.placement.UsableSpace;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +76,9 @@ final class ProtectionPlanTest {
     }
 
     private ProtectionPlan.Outlook outlook(ProtectionPolicy policy) {
-        return ProtectionPlan.of(map(), policy, "replica-1").outlook().orElseThrow();
+        return ProtectionPlan.of(map(), MemberSizes.UNKNOWN, policy, "replica-1")
+                .outlook()
+                .orElseThrow();
     }
 
     @Test
@@ -106,7 +109,9 @@ final class ProtectionPlanTest {
                         new Losses("disk", 6, 1, 2, 2, 0, ALL_PARTS),
                         new Losses("host", 6, 1, 2, 2, 0, ALL_PARTS),
                         new Losses("rack", 1, 0, 0, 0, 0, ALL_PARTS));
-        assertThat(outlook.rebuildSeconds()).as("one new disk at 50 MiB/s").isEqualTo(Math.ceilDiv(4 * TIB, 50 << 20));
+        assertThat(outlook.rebuildSeconds())
+                .as("one node reads four bytes for each at 100 MiB/s")
+                .isEqualTo(Math.ceilDiv(4 * TIB, 25 << 20));
         double exposedYears = (outlook.rebuildSeconds() + 86_400.0) / (365 * 86_400);
         assertThat(outlook.annualLoss())
                 .isCloseTo(6 * 0.02 * 10 * Math.pow(0.02 * exposedYears, 2), withinPercentage(0.1));
@@ -180,7 +185,7 @@ final class ProtectionPlanTest {
                 ProtectionScheme.parse("replica-4"),
                 1000,
                 FailureDomain.RACK);
-        ProtectionPlan plan = ProtectionPlan.of(map(), archive, "replica-3");
+        ProtectionPlan plan = ProtectionPlan.of(map(), MemberSizes.UNKNOWN, archive, "replica-3");
         assertThat(plan.outlook()).isEmpty();
         assertThat(plan.lacks()).hasSize(2).contains("replica-4 across racks needs 4 racks; there are 3");
     }
@@ -232,7 +237,8 @@ final class ProtectionPlanTest {
     @Test
     void aSiteThatIsTooSmallIsNamed() {
         sites(2, "uk", "us");
-        assertThat(ProtectionPlan.of(map(), perSite("uk:2,us:3"), "replica-1").lacks())
+        assertThat(ProtectionPlan.of(map(), MemberSizes.UNKNOWN, perSite("uk:2,us:3"), "replica-1")
+                        .lacks())
                 .containsExactly("in site us, replica-3 needs 3 disks; there are 2");
     }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class VolumePlacementTest {
@@ -42,6 +43,25 @@ class VolumePlacementTest {
             taken += choose(turn, 0).orElseThrow().equals(fuller) ? 1 : 0;
         }
         assertThat(taken).isEqualTo(30);
+    }
+
+    @Test
+    void aChoiceRanksOneSectionOfALargeMapAndAllSectionsGetTheirTurn() {
+        for (int disk = 0; disk < 1024; disk++) {
+            disk(disk, Disk.State.HEALTHY);
+            volume("p", Volume.State.OPEN, disk);
+        }
+        VolumePlacement placement = new VolumePlacement(map());
+        VolumePlacement.Request any = new VolumePlacement.Request("p", _ -> false, _ -> false, false);
+
+        assertThat(placement.choose(any, 0, 0)).isPresent();
+        assertThat(placement.rankedSections()).isOne();
+        assertThat(IntStream.range(0, 1024)
+                        .mapToObj(turn -> placement.choose(any, turn, 0).orElseThrow())
+                        .distinct())
+                .hasSize(1024);
+        refused.addAll(volumes.subList(0, 1023));
+        assertThat(choose(0, 0)).contains(volumes.getLast());
     }
 
     @Test

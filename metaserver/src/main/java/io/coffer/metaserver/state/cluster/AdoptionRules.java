@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class AdoptionRules {
     private AdoptionRules() {}
 
-    static Reply adopt(Transaction tx, AdoptDisks c) throws RefusedException {
+    static Reply adopt(Transaction tx, CommittedMap map, AdoptDisks c) throws RefusedException {
         requireDataserver(tx, c.node());
         if (tx.all(ClusterRows.DISKS, Keys.letter('d')).stream()
                 .anyMatch(disk -> disk.node().equals(c.node()))) {
@@ -32,7 +32,7 @@ final class AdoptionRules {
         for (AdoptDisks.Found found : c.disks()) {
             Disk disk = tx.get(ClusterRows.DISKS, ClusterRows.disk(found.disk()));
             if (disk != null && isLatestCopy(tx, disk, found) && !disk.isInUse(NodeRules.require(tx, disk.node()))) {
-                move(tx, disk, c.node(), found.path());
+                move(tx, map, disk, c.node(), found.path());
                 adopted = true;
             }
         }
@@ -48,7 +48,7 @@ final class AdoptionRules {
         return disk.node().equals(found.formerNode()) && (report == null || found.sequence() >= report.sequence());
     }
 
-    static Reply reassign(Transaction tx, ReassignDisk c) throws RefusedException {
+    static Reply reassign(Transaction tx, CommittedMap map, ReassignDisk c) throws RefusedException {
         requireDataserver(tx, c.node());
         Disk disk = NodeRules.requireDisk(tx, c.disk());
         if (disk.node().equals(c.node())) {
@@ -58,7 +58,7 @@ final class AdoptionRules {
         if (disk.isInUse(former)) {
             throw new RefusedException(Refusal.NODE_IN_USE, "node " + former.label());
         }
-        move(tx, disk, c.node(), disk.path());
+        move(tx, map, disk, c.node(), disk.path());
         return Reply.DONE;
     }
 
@@ -69,7 +69,7 @@ final class AdoptionRules {
         }
     }
 
-    private static void move(Transaction tx, Disk disk, NodeId node, String path) {
+    private static void move(Transaction tx, CommittedMap map, Disk disk, NodeId node, String path) {
         NodeRules.put(
                 tx,
                 new Disk(
@@ -85,7 +85,7 @@ final class AdoptionRules {
             NodeRules.put(tx, Disk.placeholder(disk.node(), disk.path()));
         }
         Member.Location location = new Member.Location(node, disk.id());
-        for (Volume volume : tx.all(ClusterRows.VOLUMES, Keys.letter('v'))) {
+        for (Volume volume : map.volumesOn(tx, disk.id())) {
             List<Member> members = volume.members().stream()
                     .map(member -> member.with(location))
                     .toList();
@@ -95,7 +95,7 @@ final class AdoptionRules {
             }
         }
         // An old image is noticed when the node registers the disk.
-        VolumeRules.markBehind(tx, disk.id(), NodeRules.missingSince(report(tx, disk), Long.MAX_VALUE));
+        VolumeRules.markBehind(tx, map, disk.id(), NodeRules.missingSince(report(tx, disk), Long.MAX_VALUE));
     }
 
     private static @Nullable DiskReport report(Transaction tx, Disk disk) {

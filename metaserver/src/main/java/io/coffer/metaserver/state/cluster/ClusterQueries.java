@@ -26,17 +26,21 @@ import java.util.function.Supplier;
 public final class ClusterQueries {
     private final Supplier<Map<NodeId, KnownVersions>> nodeVersions;
 
-    /** The last cluster map that was read. It is valid while the revision is unchanged, because every change of a row raises the revision. */
-    private volatile ClusterMap clusterMap = ClusterMap.EMPTY;
+    private final CommittedMap map;
 
     /** @param nodeVersions supplies the cluster versions that each node supports */
-    public ClusterQueries(Supplier<Map<NodeId, KnownVersions>> nodeVersions) {
+    public ClusterQueries(Supplier<Map<NodeId, KnownVersions>> nodeVersions, CommittedMap map) {
+        this.map = map;
         this.nodeVersions = nodeVersions;
     }
 
     public Reply answer(Reader reader, ClusterQuery<?> query) throws RefusedException {
         return switch (query) {
-            case ClusterQuery.GetClusterMap() -> clusterMap(reader);
+            case ClusterQuery.GetClusterMap q ->
+                new ClusterMapReply(
+                        q.revisionOnly()
+                                ? ClusterMap.of(MapChanges.revision(reader), List.of(), List.of(), List.of())
+                                : map.asOf(reader));
             case ClusterQuery.GetMemberMarks q -> marks(reader, q);
             case ClusterQuery.ListTokens() -> new TokensReply(reader.all(ClusterRows.TOKENS, Keys.letter('t')));
             case ClusterQuery.GetDocument q -> document(reader, q);
@@ -50,23 +54,6 @@ public final class ClusterQueries {
                 reader.get(ClusterRows.CLUSTER_ID, ClusterRows.CLUSTER_ID_ROW),
                 format == null ? KnownVersions.FIRST : format.version(),
                 nodeVersions.get());
-    }
-
-    private Reply clusterMap(Reader reader) {
-        long stored = MapChanges.revision(reader);
-        ClusterMap map = clusterMap;
-        if (map.revision() != stored) {
-            map = ClusterMap.of(
-                            stored,
-                            reader.all(ClusterRows.NODES, Keys.letter('n')),
-                            reader.all(ClusterRows.DISKS, Keys.letter('d')),
-                            reader.all(ClusterRows.VOLUMES, Keys.letter('v')),
-                            reader.all(ClusterRows.GROUPS, Keys.letter('g')),
-                            reader.all(ClusterRows.REMOVED_NODES, Keys.letter('o')))
-                    .withPolicies(reader.all(ClusterRows.POLICIES, Keys.letter('p')));
-            clusterMap = map;
-        }
-        return new ClusterMapReply(map);
     }
 
     private static Reply marks(Reader reader, ClusterQuery.GetMemberMarks q) throws RefusedException {

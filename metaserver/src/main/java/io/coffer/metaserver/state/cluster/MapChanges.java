@@ -2,7 +2,6 @@ package io.coffer.metaserver.state.cluster;
 
 import io.coffer.common.cluster.ClusterMapDelta;
 import io.coffer.common.cluster.ClusterMapDelta.Changes;
-import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Table;
@@ -29,10 +28,7 @@ public final class MapChanges {
      *
      * @param from the revision before the transaction
      */
-    public static @Nullable ClusterMapDelta of(Transaction tx, long from) {
-        if (!tx.touches(Family.CLUSTER)) {
-            return null;
-        }
+    static @Nullable ClusterMapDelta of(Transaction tx, long from) {
         long revision = revision(tx);
         if (revision == from) {
             return null;

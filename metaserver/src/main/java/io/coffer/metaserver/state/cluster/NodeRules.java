@@ -42,7 +42,8 @@ import org.jspecify.annotations.Nullable;
 public final class NodeRules {
     private NodeRules() {}
 
-    public static Reply apply(Transaction tx, Stamp stamp, NodeCommand<?> command) throws RefusedException {
+    public static Reply apply(Transaction tx, CommittedMap map, Stamp stamp, NodeCommand<?> command)
+            throws RefusedException {
         return switch (command) {
             case NodeCommand.RegisterNode c -> registerNode(tx, c);
             case NodeCommand.SetNodeState c -> setState(tx, c);
@@ -50,12 +51,12 @@ public final class NodeRules {
             case NodeCommand.SetNodeMaintenance c -> setMaintenance(tx, c);
             case NodeCommand.SetDiskDraining c -> setDraining(tx, c);
             case NodeCommand.RemoveNode c -> removeNode(tx, stamp, c);
-            case NodeCommand.RegisterDisk c -> registerDisk(tx, stamp, c);
+            case NodeCommand.RegisterDisk c -> registerDisk(tx, map, stamp, c);
             case NodeCommand.ReportDisk c -> reportDisk(tx, stamp, c);
             case NodeCommand.SetDiskSlow c -> setSlow(tx, c);
             case NodeCommand.RemoveDisk c -> removeDisk(tx, c);
-            case NodeCommand.AdoptDisks c -> AdoptionRules.adopt(tx, c);
-            case NodeCommand.ReassignDisk c -> AdoptionRules.reassign(tx, c);
+            case NodeCommand.AdoptDisks c -> AdoptionRules.adopt(tx, map, c);
+            case NodeCommand.ReassignDisk c -> AdoptionRules.reassign(tx, map, c);
             case NodeCommand.SetGroup c -> setGroup(tx, c);
             case NodeCommand.SetGroupBehind c -> setGroupBehind(tx, c);
             case NodeCommand.SetGroupLoad c -> setGroupLoad(tx, c);
@@ -144,7 +145,7 @@ public final class NodeRules {
         return Reply.DONE;
     }
 
-    static Reply registerDisk(Transaction tx, Stamp stamp, RegisterDisk c) throws RefusedException {
+    static Reply registerDisk(Transaction tx, CommittedMap map, Stamp stamp, RegisterDisk c) throws RefusedException {
         Disk disk = c.disk();
         if (tx.get(ClusterRows.NODES, ClusterRows.node(disk.node())) == null) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "the disk's node is not registered");
@@ -159,7 +160,7 @@ public final class NodeRules {
                         .withSlow(existing != null && existing.slow()));
         if (existing != null) {
             DiskReport report = tx.get(ClusterRows.DISK_REPORTS, ClusterRows.diskReport(disk.id()));
-            VolumeRules.markBehind(tx, disk.id(), missingSince(report, c.sequence()));
+            VolumeRules.markBehind(tx, map, disk.id(), missingSince(report, c.sequence()));
         }
         // The reported sequence is reset, so that an old image is detected only once.
         tx.put(

@@ -196,8 +196,8 @@ public final class VolumeRules {
      * Marks the members of a disk that has started, because they may lack chunks of extents created since the given time. So may a moving
      * member whose previous disk this is.
      */
-    static void markBehind(Transaction tx, DiskId disk, long sinceMillis) {
-        for (Volume volume : tx.all(ClusterRows.VOLUMES, Keys.letter('v'))) {
+    static void markBehind(Transaction tx, CommittedMap map, DiskId disk, long sinceMillis) {
+        for (Volume volume : map.volumesOn(tx, disk)) {
             Volume now = volume;
             for (int index = 0; index < volume.members().size(); index++) {
                 Member member = now.members().get(index);

@@ -25,6 +25,7 @@ import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.query.MapListener;
+import io.coffer.metaserver.store.Snapshot;
 import io.coffer.proto.rpc.MetadataMessages.MapUpdate;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -96,7 +97,8 @@ final class MapChangesSeededTest implements MapListener {
                 }
                 group.apply(new CommandBatch(group.nowMillis() * 1000, 0, commands));
                 group.pass(random.nextInt(10));
-                ClusterMap stored = group.ask(new GetClusterMap()).map();
+                ClusterMap stored = readRows(group);
+                assertThat(group.ask(new GetClusterMap()).map()).isEqualTo(stored);
                 assertThat(following).as("seed %d, batch %d", seed, i).isEqualTo(stored);
                 if (random.nextInt(20) == 0) {
                     gathering = gathered.map(all -> all.applyTo(gathering)).orElse(gathering);
@@ -112,6 +114,42 @@ final class MapChangesSeededTest implements MapListener {
         }
         assertThat(changes).isBetween(BATCHES / 3, BATCHES);
         assertThat(following.removed()).isNotEmpty();
+    }
+
+    private static ClusterMap readRows(TestGroup group) {
+        try (Snapshot rows = group.snapshot()) {
+            return new CommittedMap().asOf(rows);
+        }
+    }
+
+    @Test
+    void aStartingDiskFindsTheVolumesOfItsOwnBatchAndAReportRereadsNone() throws Exception {
+        Node node = node();
+        Disk disk = new Disk(diskId(), node.id(), "/disk", Disk.State.HEALTHY, 100, 100);
+        VolumeCommand.CreateVolume create = new VolumeCommand.CreateVolume(new Volume(
+                new VolumeId(1),
+                1,
+                "replica-1",
+                new ProtectionScheme.Replicated(1),
+                Volume.State.OPEN,
+                List.of(new Member(node.id(), disk.id()))));
+        try (TestGroup group = TestGroup.system(directory, this)) {
+            group.tell(new NodeCommand.RegisterNode(node));
+            group.tell(new NodeCommand.RegisterDisk(disk, 1));
+            group.tell(create);
+            group.restart();
+            group.apply(new CommandBatch(
+                    group.nowMillis() * 1000,
+                    0,
+                    List.of(
+                            new CommandBatch.Envelope(group.request(), create),
+                            new CommandBatch.Envelope(group.request(), new NodeCommand.RegisterDisk(disk, 1)))));
+            assertThat(readRows(group).volumesBehind()).hasSize(2);
+
+            ClusterMap before = group.ask(new GetClusterMap()).map();
+            group.tell(new NodeCommand.ReportDisk(disk.id(), Disk.State.HEALTHY, 100, 50, 2));
+            assertThat(group.ask(new GetClusterMap()).map().volumes()).isSameAs(before.volumes());
+        }
     }
 
     private SystemGroupCommand<?> command() {

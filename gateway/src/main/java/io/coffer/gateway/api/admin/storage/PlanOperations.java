@@ -1,9 +1,12 @@
 package io.coffer.gateway.api.admin.storage;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.PerSiteScheme;
 import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -13,6 +16,7 @@ import io.coffer.gateway.feature.durability.Losses;
 import io.coffer.gateway.feature.durability.ProtectionPlan;
 import io.coffer.gateway.feature.durability.ProtectionPlan.Outlook;
 import io.coffer.gateway.feature.durability.SiteLoss;
+import io.coffer.gateway.feature.health.RepairSurvey;
 import io.coffer.gateway.store.metadata.Protections;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -20,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The plan of a protection policy in the admin interface. It changes nothing. Thread-safe. */
@@ -28,8 +33,10 @@ final class PlanOperations {
     private static final MathContext MODEL_DIGITS = new MathContext(2);
 
     private final Protections protections;
+    private final Function<NodeId, Optional<List<DiskStatus>>> disks;
 
-    PlanOperations(Protections protections) {
+    PlanOperations(Protections protections, Function<NodeId, Optional<List<DiskStatus>>> disks) {
+        this.disks = disks;
         this.protections = protections;
     }
 
@@ -83,7 +90,8 @@ final class PlanOperations {
     }
 
     private Plan document(ClusterMap map, ProtectionPolicy policy) {
-        ProtectionPlan plan = ProtectionPlan.of(map, policy, protections.configured());
+        ProtectionPlan plan = ProtectionPlan.of(
+                map, new MemberSizes(RepairSurvey.ask(map, disks).disks()), policy, protections.configured());
         Optional<Outlook> outlook = plan.outlook();
         return new Plan(
                 policy.large().toString(),

@@ -23,7 +23,9 @@ public final class StorageRoutes {
                         own(new OwnBuckets(parts), new BucketChoices(parts)),
                         new WebsiteRoutes(parts, reach).all(),
                         new ConversionRoutes(parts, reach).all(),
-                        protection(new ProtectionOperations(parts, reach), new PlanOperations(parts.protections())),
+                        protection(
+                                new ProtectionOperations(parts, reach),
+                                new PlanOperations(parts.protections(), parts.disks())),
                         keyStore(new MasterKeyOperations(parts, reach)))
                 .flatMap(List::stream)
                 .toList();
