@@ -3,6 +3,7 @@ package io.coffer.metaserver.consensus;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -32,6 +33,11 @@ public final class PeerRpcType implements RpcType {
         Factory(Parameters parameters) {
             super(parameters);
             this.offers = new CheckpointOffers(GrpcConfigKeys.TLS.conf(parameters));
+        }
+
+        @Override
+        public GrpcServices newRaftServerRpc(RaftServer server) {
+            return super.newRaftServerRpc(DurableAppends.of(server));
         }
 
         @Override

@@ -58,7 +58,7 @@ final class RatisProperties {
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, APPENDER_RETRIES);
         // Commands are batched before they reach the log, so an appender gains nothing by sleeping between entries.
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
-        // A follower appends on the thread that has received the entries.
+        // A follower appends on the thread that has received the entries. This is safe only with DurableAppends.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         if (!alone) {
             // For so long a leader that lost its majority keeps out of elections: ten seconds if it is up to Ratis,
