@@ -95,9 +95,14 @@ public final class MetaserverProcess implements RoleProcess {
             checkRaftAddress(meta, node.identity().node(), raft);
             ClusterKey key = node.clusterKey();
             node.renewBy(storedAuthority(meta, key, random), random);
-            requireStillMember(node, meta);
+            StoredSeeds stored = new StoredSeeds(node.directory());
+            List<HostPort> seeds = stored.after(config.node().metaservers());
+            requireStillMember(node, meta, seeds);
             meta.joinCluster(
-                    new ClusterConfig(node.node(reachedAt, raft), node.seeds(), background()),
+                    new ClusterConfig(
+                            node.node(reachedAt, raft),
+                            seeds.stream().map(HostPort::toString).toList(),
+                            background()),
                     node.connector(),
                     server(node),
                     client -> admission(
@@ -105,6 +110,8 @@ public final class MetaserverProcess implements RoleProcess {
                     environment.removal()::tell,
                     random);
             node.follow(meta.watch()::current);
+            meta.watch().listen(stored::update);
+            stored.update(meta.watch().current());
 
             Supplier<ClusterMap> map = meta.watch()::current;
             resources.add(environment.local().offer(meta));
@@ -171,7 +178,7 @@ public final class MetaserverProcess implements RoleProcess {
      * Asks the others before it serves. Former metaservers that come back after a restore could elect a leader among themselves and serve the former
      * metadata, and their heartbeats would never reach a server that knows better.
      */
-    private void requireStillMember(JoinedNode node, MetaServer meta) throws StartException {
+    private void requireStillMember(JoinedNode node, MetaServer meta, List<HostPort> seeds) throws StartException {
         NodeId self = node.identity().node();
         ClusterMap stored = meta.storedMap().orElse(ClusterMap.EMPTY);
         boolean isOnMap = stored.nodes().containsKey(self);
@@ -180,7 +187,7 @@ public final class MetaserverProcess implements RoleProcess {
         }
         // A server outside the system group has no map to compare, so only a refusal counts.
         long revision = isOnMap ? stored.revision() : Long.MAX_VALUE;
-        Metaservers known = new Metaservers(config.node().metaservers());
+        Metaservers known = new Metaservers(seeds);
         known.follow(() -> stored);
         List<CompletableFuture<Boolean>> answers = known.all().stream()
                 .map(HostPort::toString)

@@ -23,14 +23,14 @@ final class Metaservers {
     }
 
     List<HostPort> all() {
-        return Stream.concat(
-                        configured.stream(),
-                        map.get().nodes().values().stream()
-                                .filter(node -> node.role() == Node.Role.METASERVER)
-                                .map(Node::address)
-                                .flatMap(Metaservers::parse))
-                .distinct()
-                .toList();
+        return Stream.concat(configured.stream(), on(map.get())).distinct().toList();
+    }
+
+    static Stream<HostPort> on(ClusterMap map) {
+        return map.nodes().values().stream()
+                .filter(node -> node.role() == Node.Role.METASERVER)
+                .map(Node::address)
+                .flatMap(Metaservers::parse);
     }
 
     /** Whether a node was removed from the cluster, as far as is known. */

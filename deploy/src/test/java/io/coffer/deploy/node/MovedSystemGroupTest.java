@@ -1,0 +1,52 @@
+package io.coffer.deploy.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.coffer.deploy.cli.admin.AdminClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+final class MovedSystemGroupTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    @Timeout(60)
+    void aClusterStartsAfterTheSystemGroupHasLeftTheOnlyConfiguredMetaserver() throws Exception {
+        try (SmallCluster cluster = new SmallCluster(directory);
+                AdminClient admin = cluster.admin()) {
+            cluster.request("PUT", "/bucket", new byte[0]);
+            cluster.request("PUT", "/bucket/key", new byte[] {7});
+            cluster.startSecondMetaserver(cluster.token("metaserver"));
+            await().atMost(Duration.ofMinutes(1))
+                    .ignoreExceptions()
+                    .untilAsserted(() -> admin.tell("POST", "metaservers", "meta-2"));
+            admin.tell("POST", "nodes", "meta", "drain");
+            assertThat(logsOfTheFounder()).isPositive();
+            admin.tell("DELETE", "metaservers", "meta");
+            await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> logsOfTheFounder() == 0);
+            cluster.stop();
+
+            cluster.startSecondMetaserver("");
+            cluster.startMetaserver();
+            cluster.startDataserver("");
+            cluster.startGateway("");
+
+            assertThat(cluster.request("GET", "/bucket/key", new byte[0]).body())
+                    .containsExactly(7);
+        }
+    }
+
+    private long logsOfTheFounder() throws IOException {
+        try (Stream<Path> files = Files.walk(directory.resolve("meta"))) {
+            return files.filter(file -> file.endsWith("raft-meta")).count();
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.coffer.deploy.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.config.HostPort;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.io.fault.CrashableFileSystem;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+final class StoredSeedsFormatTest {
+    private final CrashableFileSystem files = new CrashableFileSystem();
+    private final List<HostPort> configured = List.of(HostPort.parse("a:1"));
+
+    @Test
+    void theAddressesOfTheNewestMapHaveTheirBytes() throws Exception {
+        Node node = new Node(
+                new NodeId(new UUID(1, 1)),
+                Node.Role.METASERVER,
+                "b",
+                "site/rack/b",
+                "b:1",
+                "b:2",
+                Node.State.UP,
+                false);
+        StoredSeeds seeds = new StoredSeeds(files);
+        seeds.update(ClusterMap.of(1, List.of(node), List.of(), List.of()));
+        seeds.update(ClusterMap.EMPTY);
+
+        assertThat(files.readSmall(StoredSeeds.FILE_NAME, 100)).asString().isEqualTo("coffer-metaservers: 1\nb:1\n");
+        assertThat(new StoredSeeds(files).after(configured))
+                .map(HostPort::toString)
+                .containsExactly("a:1", "b:1");
+    }
+
+    @Test
+    void aDamagedFileIsIgnored() throws Exception {
+        files.replace(StoredSeeds.FILE_NAME, "coffer-metaservers: 1\nb:x".getBytes(StandardCharsets.UTF_8));
+
+        assertThat(new StoredSeeds(files).after(configured)).isEqualTo(configured);
+    }
+}
