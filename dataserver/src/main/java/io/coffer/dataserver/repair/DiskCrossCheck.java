@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,6 +74,12 @@ final class DiskCrossCheck {
     private CheckCursor cursor;
     private long nextPageNanos;
 
+    /** The position at which this pass first left a node out. The pass returns there instead of ending, and so becomes late. */
+    private @Nullable CheckCursor incompleteFrom;
+
+    /** The time of the last such return. Each repetition includes the chunks that have settled meanwhile. */
+    private long repeatedMillis;
+
     /** @param page the cursor before the chunk's page, to which a restart returns */
     private record Suspect(ChunkAddress own, long seenNanos, CheckCursor page) {}
 
@@ -111,8 +118,16 @@ final class DiskCrossCheck {
             LOG.info("the cross-check of disk {} waits: {}", disk, e.getMessage());
             return IDLE;
         } finally {
-            state.cursor().set(suspects.isEmpty() ? cursor : suspects.getFirst().page());
+            state.cursor().set(completed());
         }
+    }
+
+    /** The position before which nothing is left to do. */
+    private CheckCursor completed() {
+        if (incompleteFrom != null) {
+            return incompleteFrom;
+        }
+        return suspects.isEmpty() ? cursor : suspects.getFirst().page();
     }
 
     /** Spreads the remaining pages over the remaining time. Deletions make the remainder look too small, so the pace has a lower bound too. */
@@ -129,9 +144,17 @@ final class DiskCrossCheck {
     private void comparePage(ClusterMap map) throws ChunkException {
         ExtentId after = cursor.after().isEmpty() ? null : ExtentId.parse(cursor.after());
         // The limit is fixed for the pass, so that new chunks cannot keep it from ending.
-        List<ChunkDescriptor> page = context.own().list(disk, after, cursor.startMillis() - SETTLED.toMillis(), PAGE);
+        List<ChunkDescriptor> page = context.own()
+                .list(disk, after, Math.max(cursor.startMillis(), repeatedMillis) - SETTLED.toMillis(), PAGE);
         if (page.isEmpty()) {
-            endPass(map);
+            if (incompleteFrom == null) {
+                endPass(map);
+            } else if (suspects.isEmpty()) {
+                cursor = incompleteFrom;
+                incompleteFrom = null;
+                repeatedMillis = clock.millis();
+                waited.clear();
+            }
             return;
         }
         // For each other disk: its chunks, with their counterparts on this one.
@@ -161,6 +184,7 @@ final class DiskCrossCheck {
     }
 
     private void endPass(ClusterMap map) {
+        repeatedMillis = 0;
         tally.crossChecked.add(map.volumes().values().stream()
                 .flatMap(volume -> volume.members().stream())
                 .filter(this::isOwnAndCurrent)
@@ -256,8 +280,9 @@ final class DiskCrossCheck {
         } catch (ChunkException e) {
             waited.merge(other.node(), IDLE, Duration::plus);
             if (isSkipped(other.node())) {
+                incompleteFrom = completed();
                 LOG.warn(
-                        "the cross-check of disk {} leaves node {} out of this pass: {}",
+                        "the cross-check of disk {} continues without node {} for now: {}",
                         disk,
                         other.node(),
                         e.getMessage());

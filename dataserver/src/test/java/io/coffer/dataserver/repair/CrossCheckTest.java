@@ -104,6 +104,22 @@ final class CrossCheckTest {
     }
 
     @Test
+    void aPassThatLeftANodeOutIsLateUntilThatNodeIsChecked() throws Exception {
+        away.add(node(1));
+        absent.add(chunk(1, 0, 7));
+        run(PERIOD.plusSeconds(100));
+        assertThat(own.getFirst().cursor().get().lateSeconds(PERIOD, time.millis()))
+                .isEqualTo(100);
+
+        away.clear();
+        engine = start();
+        run(Duration.ofHours(3));
+        assertThat(reported).containsAll(absent);
+        assertThat(own.getFirst().cursor().get().lateSeconds(PERIOD, time.millis()))
+                .isZero();
+    }
+
+    @Test
     void aHangingDiskIsLateAndDelaysNoOther() throws Exception {
         run(Duration.ofSeconds(1));
         threads = _ -> threads = Runnable::run;

@@ -67,7 +67,8 @@ public final class ClusterBackground implements Closeable {
                 movers,
                 Limits.MOVES_PATIENCE);
         Job liveness = Job.of(JobKind.NODE_WATCH, nodes, busy, settings.nodes());
-        Job membership = Job.of(JobKind.GROUP_MEMBERSHIP, members, busy, settings.membership());
+        Job membership = Job.of(JobKind.GROUP_MEMBERSHIP, members, busy, settings.membership())
+                .late(members::lateness);
         return new ClusterBackground(
                 scheduler.start(liveness.forLeaderOf(groups::ledSystemGroup)),
                 scheduler.start(membership.forLeaderOf(groups::ledSystemGroup)),

@@ -45,6 +45,16 @@ import org.slf4j.LoggerFactory;
 final class GroupMembership implements Step {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMembership.class);
 
+    /** A drain is late if no member has left for so long. */
+    private static final Duration DRAIN_STEP = Duration.ofHours(1);
+
+    /** The number of members on draining metaservers, and the time of its last change. */
+    private record Drain(long members, long sinceMillis) {
+        static final Drain NONE = new Drain(0, 0);
+    }
+
+    private volatile Drain drain = Drain.NONE;
+
     private final Calls calls;
     private final Groups groups;
     private final GroupHost.All hosts;
@@ -122,6 +132,7 @@ final class GroupMembership implements Step {
     public Progress run() throws MetadataUnavailableException, RefusedException, InterruptedException {
         if (!groups.leads(GroupId.SYSTEM)) {
             loads.forget();
+            drain = Drain.NONE;
             return Progress.DONE;
         }
         // This comes before the map and the poll, which must show the effect of each group's last move.
@@ -154,6 +165,22 @@ final class GroupMembership implements Step {
             noteLoads(look);
         }
         return anyMoved(begun) || intent.isPresent() ? Progress.MORE : Progress.DONE;
+    }
+
+    /** The time by which a drain of metaservers is overdue. The map has no time for a drain, so each leader counts anew. */
+    Duration lateness() throws MetadataUnavailableException, RefusedException, InterruptedException {
+        ClusterMap map = calls.map();
+        long members = map.groups().values().stream()
+                .flatMap(group -> group.members().stream())
+                .map(map.nodes()::get)
+                .filter(node -> node != null && node.draining())
+                .count();
+        Drain seen = drain;
+        if (members == 0 || members != seen.members()) {
+            drain = new Drain(members, calls.now());
+            return Duration.ZERO;
+        }
+        return Duration.ofMillis(calls.now() - seen.sinceMillis()).minus(DRAIN_STEP);
     }
 
     private Moves movesOf(MetadataGroup group) {

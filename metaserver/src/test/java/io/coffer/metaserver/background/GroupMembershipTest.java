@@ -6,6 +6,7 @@ import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.consensus.MemberStatus;
 import io.coffer.metaserver.consensus.Peer;
@@ -37,8 +38,10 @@ final class GroupMembershipTest {
 
     private List<Object> committed = List.of();
 
+    private final ManualTime time = new ManualTime(0);
+
     @AutoClose
-    private final MemoryCluster cluster = new MemoryCluster(new ManualTime(0), 0);
+    private final MemoryCluster cluster = new MemoryCluster(time, 0);
 
     private final MemoryMetadata metadata = cluster.metadata;
     private final GroupMembership membership = new GroupMembership(
@@ -173,6 +176,19 @@ final class GroupMembershipTest {
         damaged.addAll(NODES);
         membership.run();
         assertThat(heirs).isEmpty();
+    }
+
+    @Test
+    void aDrainWithoutATargetBecomesLate() throws Exception {
+        cluster.calls().tell(GroupId.SYSTEM, new NodeCommand.SetNodeDraining(NODES.getLast(), true));
+        assertThat(membership.lateness()).isZero();
+        time.advance(Duration.ofHours(3));
+        membership.run();
+        assertThat(membership.lateness()).hasHours(2);
+
+        cluster.calls().tell(GroupId.SYSTEM, new NodeCommand.SetNodeDraining(NODES.getLast(), false));
+        assertThat(membership.lateness()).isZero();
+        committed = List.copyOf(metadata.commands());
     }
 
     @Test
