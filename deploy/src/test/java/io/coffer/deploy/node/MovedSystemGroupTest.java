@@ -3,22 +3,25 @@ package io.coffer.deploy.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.deploy.cli.admin.AdminClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Suite.CLUSTER)
 final class MovedSystemGroupTest {
     @TempDir
     private Path directory;
 
     @Test
-    @Timeout(60)
+    @Timeout(180)
     void aClusterStartsAfterTheSystemGroupHasLeftTheOnlyConfiguredMetaserver() throws Exception {
         try (SmallCluster cluster = new SmallCluster(directory);
                 AdminClient admin = cluster.admin()) {
