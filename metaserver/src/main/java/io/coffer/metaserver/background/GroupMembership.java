@@ -167,7 +167,7 @@ final class GroupMembership implements Step {
         return anyMoved(begun) || intent.isPresent() ? Progress.MORE : Progress.DONE;
     }
 
-    /** The time by which a drain of metaservers is overdue. The map has no time for a drain, so each leader counts anew. */
+    /** The time by which a drain of metaservers is overdue. The map has no time for a drain, so each leader counts from zero. */
     Duration lateness() throws MetadataUnavailableException, RefusedException, InterruptedException {
         ClusterMap map = calls.map();
         long members = map.groups().values().stream()
