@@ -8,6 +8,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -223,6 +224,7 @@ final class Endpoint {
     /** Looks for calls whose time is up, and asks a silent server whether it is alive. Call it a few times per second. */
     void tick() {
         Connection asked;
+        Duration timeout;
         lock.lock();
         try {
             expire(connection);
@@ -231,11 +233,12 @@ final class Endpoint {
                 return;
             }
             asked.pinging = true;
+            timeout = suspect ? MetadataClientLimits.RECONNECT_TIMEOUT : MetadataClientLimits.PING_TIMEOUT;
         } finally {
             lock.unlock();
         }
         asked.stub
-                .withDeadlineAfter(MetadataClientLimits.PING_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
+                .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
                 .ping(PingRequest.getDefaultInstance(), new Pong(asked));
     }
 

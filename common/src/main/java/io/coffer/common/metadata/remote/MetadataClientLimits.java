@@ -10,6 +10,9 @@ final class MetadataClientLimits {
     /** If it isn't within this, its calls go elsewhere: together well below the time that an election takes twice. */
     static final Duration PING_TIMEOUT = Duration.ofSeconds(1);
 
+    /** The same for a new connection to a silent server, on which no call waits. A busy server would otherwise never finish a handshake. */
+    static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(4);
+
     /** How often silence is looked for. */
     static final Duration TICK = Duration.ofMillis(250);
 

@@ -1,0 +1,59 @@
+package io.coffer.common.metadata.remote;
+
+import static org.awaitility.Awaitility.await;
+
+import io.coffer.common.time.Ticker;
+import io.coffer.proto.rpc.MetadataGrpc;
+import io.coffer.proto.rpc.MetadataMessages.PingReply;
+import io.coffer.proto.rpc.MetadataMessages.PingRequest;
+import io.grpc.Server;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+final class EndpointTest {
+    private static final class SlowServer extends MetadataGrpc.MetadataImplBase {
+        @Override
+        public void ping(PingRequest request, StreamObserver<PingReply> reply) {
+            long delay = MetadataClientLimits.PING_TIMEOUT.toMillis() * 3 / 2;
+            CompletableFuture.delayedExecutor(delay, TimeUnit.MILLISECONDS).execute(() -> {
+                reply.onNext(PingReply.getDefaultInstance());
+                reply.onCompleted();
+            });
+        }
+    }
+
+    @Test
+    void aServerThatWasTooSlowGetsMoreTimeToReconnect() throws Exception {
+        Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .addService(new SlowServer())
+                .build()
+                .start();
+        Endpoint endpoint = new Endpoint(
+                "127.0.0.1:" + server.getPort(),
+                address -> NettyChannelBuilder.forTarget(address).usePlaintext(),
+                Ticker.SYSTEM,
+                new GroupTime());
+        try {
+            endpoint.begin();
+            tickUntilUsable(endpoint, false);
+            tickUntilUsable(endpoint, true);
+        } finally {
+            endpoint.close();
+            server.shutdownNow();
+        }
+    }
+
+    private static void tickUntilUsable(Endpoint endpoint, boolean expected) {
+        await().atMost(Duration.ofSeconds(30)).until(() -> {
+            endpoint.tick();
+            return endpoint.isUsable() == expected;
+        });
+    }
+}
