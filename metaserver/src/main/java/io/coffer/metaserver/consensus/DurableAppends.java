@@ -3,7 +3,11 @@ package io.coffer.metaserver.consensus;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -18,19 +22,24 @@ import org.apache.ratis.util.ProtoUtils;
 final class DurableAppends {
     private static final Executor LATER = CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS);
 
-    private DurableAppends() {}
+    private final RaftServer server;
+
+    /** While an unfinished append truncates the log, the flush index still counts the replaced entries. */
+    private final Set<Append> unfinished = ConcurrentHashMap.newKeySet();
+
+    private record Append(RaftServer.Division member, CompletableFuture<Void> finished) {}
+
+    private DurableAppends(RaftServer server) {
+        this.server = server;
+    }
 
     /** Returns the server as the transport must call it. */
     static RaftServer of(RaftServer server) {
+        DurableAppends appends = new DurableAppends(server);
         return (RaftServer) Proxy.newProxyInstance(
                 RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, (_, method, arguments) -> {
                     if (method.getName().equals("appendEntriesAsync")) {
-                        return server.appendEntriesAsync((AppendEntriesRequestProto) arguments[0])
-                                .thenCompose(reply -> {
-                                    CompletableFuture<AppendEntriesReplyProto> durable = new CompletableFuture<>();
-                                    release(server, reply, durable);
-                                    return durable;
-                                });
+                        return appends.append((AppendEntriesRequestProto) arguments[0]);
                     }
                     try {
                         return method.invoke(server, arguments);
@@ -40,15 +49,61 @@ final class DurableAppends {
                 });
     }
 
+    private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
+        if (request.getEntriesCount() == 0) {
+            return server.appendEntriesAsync(request);
+        }
+        RaftServer.Division member = server.getDivision(
+                ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()));
+        // A closed member never finishes its appends.
+        unfinished.removeIf(append -> !append.member().getInfo().isAlive());
+        CompletableFuture<AppendEntriesReplyProto> reply = begin(request, member);
+        List<CompletableFuture<Void>> earlier = new ArrayList<>();
+        for (Append append : unfinished) {
+            if (append.member().equals(member)) {
+                earlier.add(append.finished());
+            }
+        }
+        return CompletableFuture.allOf(earlier.toArray(CompletableFuture<?>[]::new))
+                .thenCompose(_ -> reply)
+                .thenCompose(stored -> {
+                    CompletableFuture<AppendEntriesReplyProto> durable = new CompletableFuture<>();
+                    release(member, stored, durable);
+                    return durable;
+                });
+    }
+
+    private CompletableFuture<AppendEntriesReplyProto> begin(
+            AppendEntriesRequestProto request, RaftServer.Division member) {
+        CompletableFuture<Void> finished = new CompletableFuture<>();
+        Append append = new Append(member, finished);
+        unfinished.add(append);
+        CompletableFuture<AppendEntriesReplyProto> reply;
+        try {
+            reply = server.appendEntriesAsync(request);
+        } catch (IOException | RuntimeException e) {
+            reply = CompletableFuture.failedFuture(e);
+        }
+        return reply.whenComplete((_, failure) -> {
+            unfinished.remove(append);
+            if (failure == null) {
+                finished.complete(null);
+            } else {
+                finished.completeExceptionally(failure);
+            }
+        });
+    }
+
     private static void release(
-            RaftServer server, AppendEntriesReplyProto reply, CompletableFuture<AppendEntriesReplyProto> durable) {
-        if (reply.getIsHearbeat() || reply.getResult() != AppendEntriesReplyProto.AppendResult.SUCCESS) {
+            RaftServer.Division member,
+            AppendEntriesReplyProto reply,
+            CompletableFuture<AppendEntriesReplyProto> durable) {
+        if (reply.getResult() != AppendEntriesReplyProto.AppendResult.SUCCESS) {
             durable.complete(reply);
             return;
         }
         try {
-            RaftServer.Division member = server.getDivision(
-                    ProtoUtils.toRaftGroupId(reply.getServerReply().getRaftGroupId()));
+
             // The term is read last, because a later leader may have replaced the entries.
             long flushed = member.getRaftLog().getFlushIndex();
             long term = member.getInfo().getCurrentTerm();
@@ -60,12 +115,12 @@ final class DurableAppends {
             } else if (flushed >= reply.getMatchIndex()) {
                 durable.complete(reply);
             } else if (member.getInfo().isAlive()) {
-                LATER.execute(() -> release(server, reply, durable));
+                LATER.execute(() -> release(member, reply, durable));
             } else {
                 durable.completeExceptionally(
                         new IOException("the member was closed before it had stored the entries"));
             }
-        } catch (IOException | RuntimeException e) {
+        } catch (RuntimeException e) {
             durable.completeExceptionally(e);
         }
     }

@@ -23,6 +23,7 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +34,8 @@ final class DurableAppendsTest {
 
     private final RaftGroupId group = RaftGroupId.randomId();
     private final CompletableFuture<Void> disk = new CompletableFuture<>();
+    private final CompletableFuture<Void> truncation = new CompletableFuture<>();
+    private long term = 1;
 
     @TempDir
     private Path directory;
@@ -43,11 +46,7 @@ final class DurableAppendsTest {
         try (RaftServer server = follower()) {
             server.start();
             RaftLog log = server.getDivision(group).getRaftLog();
-            ManagedChannel channel = NettyChannelBuilder.forAddress(
-                            "127.0.0.1",
-                            server.getServerRpc().getInetSocketAddress().getPort())
-                    .usePlaintext()
-                    .build();
+            ManagedChannel channel = connect(server);
             try {
                 CompletableFuture<Long> first = append(channel, 0);
                 await().until(() -> log.getNextIndex() == 1);
@@ -66,6 +65,39 @@ final class DurableAppendsTest {
         }
     }
 
+    @Test
+    void repeatedEntriesThatReplaceOthersWaitForTheTruncation() throws Exception {
+        disk.complete(null);
+        try (RaftServer server = follower()) {
+            server.start();
+            RaftLog log = server.getDivision(group).getRaftLog();
+            ManagedChannel channel = connect(server);
+            try {
+                assertThat(append(channel, 2).get(1, TimeUnit.MINUTES)).isEqualTo(2);
+                term = 2;
+                CompletableFuture<Long> first = append(channel, 1);
+                await().until(() -> log.getNextIndex() == 2);
+
+                CompletableFuture<Boolean> truncatedAtReply = append(channel, 1).thenApply(_ -> truncation.isDone());
+                truncation.completeOnTimeout(null, 500, TimeUnit.MILLISECONDS);
+
+                assertThat(truncatedAtReply.get(1, TimeUnit.MINUTES)).isTrue();
+                assertThat(first.get(1, TimeUnit.MINUTES)).isOne();
+            } finally {
+                truncation.complete(null);
+                channel.shutdownNow();
+            }
+        }
+    }
+
+    private static ManagedChannel connect(RaftServer server) {
+        return NettyChannelBuilder.forAddress(
+                        "127.0.0.1",
+                        server.getServerRpc().getInetSocketAddress().getPort())
+                .usePlaintext()
+                .build();
+    }
+
     private RaftServer follower() throws Exception {
         RaftProperties properties = RatisProperties.of(RaftSettings.DEFAULTS, false);
         RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
@@ -80,6 +112,11 @@ final class DurableAppendsTest {
                     public CompletableFuture<Void> flush(long index) {
                         return disk;
                     }
+
+                    @Override
+                    public CompletableFuture<Void> truncate(long index) {
+                        return truncation;
+                    }
                 })
                 .build();
     }
@@ -87,7 +124,7 @@ final class DurableAppendsTest {
     /** Sends the entries from the first one, and returns the acknowledged index. */
     private CompletableFuture<Long> append(ManagedChannel channel, int last) {
         AppendEntriesRequestProto.Builder request = AppendEntriesRequestProto.newBuilder()
-                .setLeaderTerm(1)
+                .setLeaderTerm(term)
                 .setLeaderCommit(-1)
                 .setInitializing(true);
         request.getServerRequestBuilder()
@@ -97,7 +134,7 @@ final class DurableAppendsTest {
                 .setId(group.toByteString());
         for (int index = 0; index <= last; index++) {
             request.addEntriesBuilder()
-                    .setTerm(1)
+                    .setTerm(term)
                     .setIndex(index)
                     .getMetadataEntryBuilder()
                     .setCommitIndex(0);
