@@ -133,6 +133,15 @@ final class OrphanCollector implements Step, Resumable {
     /** Compares one range of extents on all disks. {@code DONE} when no disk that answers is left. */
     @Override
     public Progress run() throws MetadataUnavailableException, RefusedException, InterruptedException {
+        try {
+            return step();
+        } catch (MetadataUnavailableException e) {
+            passes.values().forEach(OrphanPass::retry);
+            throw e;
+        }
+    }
+
+    private Progress step() throws MetadataUnavailableException, RefusedException, InterruptedException {
         if (!groups.leads(GroupId.SYSTEM)) {
             passes.clear();
             lastBegun = null;

@@ -165,7 +165,7 @@ final class OrphanPass {
         return silentMillis != 0 && Math.abs(nowMillis - silentMillis) < Limits.SILENT_DISK_RETRY.toMillis();
     }
 
-    /** Continues in a later search. Its budget has expired, because the metadata may have been lost since the count. */
+    /** Continues after an interruption. Its budget has expired, because the metadata may have been lost since the count. */
     void retry() {
         silentMillis = 0;
         if (!isCounting()) {

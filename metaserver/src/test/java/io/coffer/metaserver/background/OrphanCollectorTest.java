@@ -16,6 +16,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.Step;
+import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.cluster.HeldOrphans;
@@ -23,6 +24,7 @@ import io.coffer.common.metadata.cluster.HeldOrphans.Reason;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.time.ManualTime;
+import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -186,6 +188,18 @@ final class OrphanCollectorTest {
         cluster.groups.all().forEach(metadata::lose);
         pass();
         assertThat(on(FIRST)).hasSize(11);
+    }
+
+    @Test
+    void aDiskIsCountedAgainAfterAnOutageOfTheMetadata() throws Exception {
+        committed(10);
+        oldOrphans(3);
+        collector.run();
+        metadata.intercept(Interceptor.unavailable().times(1));
+        assertThatThrownBy(collector::run).isInstanceOf(MetadataUnavailableException.class);
+        cluster.groups.all().forEach(metadata::lose);
+        pass();
+        assertThat(on(FIRST)).hasSize(13);
     }
 
     @Test
