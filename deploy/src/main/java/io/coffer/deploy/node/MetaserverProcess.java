@@ -294,7 +294,8 @@ public final class MetaserverProcess implements RoleProcess {
             if (StoredGroups.lastEntries(metadata, cluster).getOrDefault(GroupId.SYSTEM, -1L) >= 0) {
                 return true;
             }
-            LOG.warn("the metadata of this server are gone; it waits for the other metaservers to fill it again");
+            LOG.warn(
+                    "this server has no copy of the system group, which was moved or lost; it waits for the other metaservers");
         } catch (IOException e) {
             LOG.warn("can't read the logs of this server's groups: {}", e.getMessage());
         }

@@ -131,6 +131,10 @@ public final class ConsensusGroup implements Proposer {
         return machine.failure().or(this::closing);
     }
 
+    boolean isClosedByRaft() {
+        return machine.failure().isEmpty() && closing().isPresent();
+    }
+
     /** Ratis silently closes a division if it cannot read its log or start a new log file. */
     private Optional<Throwable> closing() {
         LifeCycle.State state = division.getInfo().getLifeCycleState();

@@ -232,9 +232,9 @@ public final class RaftNode implements Closeable {
             remove(spec.group());
         }
         ConsensusGroup open = groups.get(spec.group());
-        if (open != null && spec.peers().isEmpty() && open.failure().isPresent()) {
-            // Raft closes a member that has left its group, and a closed one cannot join again.
-            remove(spec.group());
+        if (open != null && spec.peers().isEmpty() && open.isClosedByRaft()) {
+            // Raft closes a member that has left its group. Its files stay, because a late request may concern a voter.
+            closeMember(idOf(spec.group()));
             open = null;
         }
         if (open != null && !spec.peers().isEmpty()) {
