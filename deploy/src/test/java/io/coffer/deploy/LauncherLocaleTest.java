@@ -8,11 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs both launchers with a script in the place of the JVM, which prints the encoding of its locale. */
+/** Runs both launchers with a script in the place of the JVM, which prints the encoding of its locale or its arguments. */
 final class LauncherLocaleTest {
     @TempDir
     private Path home;
@@ -42,6 +43,21 @@ final class LauncherLocaleTest {
         assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .isEqualTo("UTF-8\n");
         assertThat(process.waitFor()).isZero();
+    }
+
+    @Test
+    void theLauncherOfAReleaseNeedsOnlyDirname() throws Exception {
+        Path launcher = script("bin/coffer", Files.readString(Path.of("src/main/package/bin/coffer")));
+        script("conf/memory.sh", Files.readString(Path.of("src/main/launcher/memory.sh")));
+        script("runtime/bin/java", "#!/bin/sh\necho java \"$@\"\n");
+        script("runtime/release", "IMPLEMENTOR=\"Any\"\nJAVA_VERSION=\"25.0.3\"\n");
+        Path dirname = script("path/dirname", "#!/bin/sh\nexec /usr/bin/dirname \"$@\"\n");
+        ProcessBuilder builder = new ProcessBuilder(launcher.toString()).redirectErrorStream(true);
+        builder.environment().put("PATH", dirname.getParent().toString());
+
+        assertThat(new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .startsWith("java ")
+                .contains("-XX:Tier0ProfileDelayFactor=1");
     }
 
     private Path script(String name, String text) throws IOException {
