@@ -53,11 +53,30 @@ parse_budget() {
   }
 }
 
+# Sets $own_heap, in MiB, from the last -Xmx in COFFER_JAVA_OPTS, or to 0. The JVM reports a malformed size.
+parse_heap() {
+  own_heap=0
+  for option in ${COFFER_JAVA_OPTS-}; do
+    size=${option#-Xmx}
+    size=${size%%[!0-9]*}
+    case $size:${option#"-Xmx$size"} in
+      :* | 0*) ;;
+      *:[gG]) own_heap=$((size * 1024)) ;;
+      *:[mM]) own_heap=$size ;;
+      *:[kK]) own_heap=$((size / 1024)) ;;
+      *:) own_heap=$((size / 1048576)) ;;
+    esac
+  done
+}
+
 # Sets $memory_flags. ROOT precedes the paths of the kernel's files, for tests. choose_memory COMMAND [ROOT]
 choose_memory() {
   if [ -n "${COFFER_MEMORY-}" ]; then parse_budget; else detect_budget "$1" "${2-}"; fi
   budget=$((budget > 512 ? budget : 512))
   # The class cache fits only heaps below 32 GiB.
   heap=$((budget < 1536 ? budget / 3 : budget < 4096 ? 512 : budget < 131072 ? budget / 8 : 16384))
-  memory_flags="-Dcoffer.memory=$((budget * 1048576)) -Xmx${heap}m -XX:MaxDirectMemorySize=$((budget > 1024 ? budget / 2 : 512))m"
+  # The pools of all three roles together take a little more than half of a small budget. Those of repair grow with the heap.
+  direct=$((budget / 2 + 256))
+  parse_heap
+  memory_flags="-Dcoffer.memory=$((budget * 1048576)) -Xmx${heap}m -XX:MaxDirectMemorySize=$((own_heap > direct ? own_heap : direct))m"
 }

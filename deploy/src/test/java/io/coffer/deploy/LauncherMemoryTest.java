@@ -53,12 +53,32 @@ final class LauncherMemoryTest {
         assertThat(choose("server", variable, 2)).contains("COFFER_MEMORY must be", variable);
     }
 
+    /** Earlier releases took the limit from the heap, so operators have raised that for large caches. Repair's buffers follow it too. */
+    @ParameterizedTest
+    @CsvSource({
+        "512MiB, '', 512",
+        "2GiB, '', 1280",
+        "2GiB, -Xmx256m, 1280",
+        "2GiB, -Xmx8g -Da=b -Xmx4G, 4096",
+        "2GiB, -Xmx3000m, 3000",
+        "2GiB, -Xmx2097152k, 2048",
+        "2GiB, -Xmx2147483648, 2048",
+        "2GiB, -Xmx1.5g -Xmx08g -Xmxg, 1280"
+    })
+    void directMemoryIsNoSmallerThanAChosenHeap(String budget, String options, long directMiB) throws Exception {
+        assertThat(choose("node", budget, options, 0)).contains("-XX:MaxDirectMemorySize=" + directMiB + "m");
+    }
+
     private void write(String file, String text) throws IOException {
         Files.createDirectories(root.resolve(file).getParent());
         Files.writeString(root.resolve(file), text + "\n");
     }
 
     private String choose(String command, String variable, int exitCode) throws Exception {
+        return choose(command, variable, "", exitCode);
+    }
+
+    private String choose(String command, String variable, String options, int exitCode) throws Exception {
         ProcessBuilder shell = new ProcessBuilder(
                 "sh",
                 "-euc",
@@ -66,6 +86,7 @@ final class LauncherMemoryTest {
                 command,
                 root.toString());
         shell.environment().put("COFFER_MEMORY", variable);
+        shell.environment().put("COFFER_JAVA_OPTS", options);
         Process process = shell.redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
