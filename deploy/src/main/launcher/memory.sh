@@ -37,20 +37,41 @@ detect_budget() {
   done < "$2/proc/self/cgroup"
 }
 
-# Sets $budget, in MiB, from COFFER_MEMORY.
+# Ends the launcher. refuse_budget REASON
+refuse_budget() {
+  printf "coffer: variable COFFER_MEMORY: '%s' %s\n" "$COFFER_MEMORY" "$1" >&2
+  exit 2
+}
+
+# Sets $budget, in MiB, from COFFER_MEMORY. The units mean the same as in DataSize.
 parse_budget() {
-  budget=${COFFER_MEMORY%%[!0-9]*}
-  unit=${COFFER_MEMORY#"$budget"}
-  case $budget:${unit# } in
-    :* | 0* | ????????*:*) budget=0 ;;
-    *:MiB | *:Mi) ;;
-    *:GiB | *:Gi) budget=$((budget * 1024)) ;;
-    *) budget=0 ;;
+  number=${COFFER_MEMORY%%[!0-9.]*}
+  unit=${COFFER_MEMORY#"$number"}
+  case $number:${unit# } in
+    :* | .* | 0[0-9]* | *.*.* | ?????????????????*:*) unit=0 ;;
+    *: | *:[Bb]) unit=1 ;;
+    *:[Kk][Bb]) unit=1000 ;;
+    *:[Mm][Bb]) unit=1000000 ;;
+    *:[Gg][Bb]) unit=1000000000 ;;
+    *:[Tt][Bb]) unit=1000000000000 ;;
+    *:[Kk][Ii] | *:[Kk][Ii][Bb]) unit=$((1 << 10)) ;;
+    *:[Mm][Ii] | *:[Mm][Ii][Bb]) unit=$((1 << 20)) ;;
+    *:[Gg][Ii] | *:[Gg][Ii][Bb]) unit=$((1 << 30)) ;;
+    *:[Tt][Ii] | *:[Tt][Ii][Bb]) unit=$((1 << 40)) ;;
+    *:[KkMmGgTt])
+      number=$(echo "$COFFER_MEMORY" | tr kmgt KMGT)
+      refuse_budget "is ambiguous: write ${number}B for powers of 1000, or ${number}iB for powers of 1024"
+      ;;
+    *) unit=0 ;;
   esac
-  [ "$budget" -ge 512 ] || {
-    printf "coffer: COFFER_MEMORY must be a whole number of MiB or GiB, and at least 512 MiB, not '%s'\n" "$COFFER_MEMORY" >&2
-    exit 2
-  }
+  [ "$unit" -gt 0 ] || refuse_budget "is not a size such as 4 GiB"
+  whole=${number%.*}
+  [ "$whole" -le $(((1 << 50) / unit)) ] || refuse_budget "is too large"
+  fraction=${number#"$whole"}
+  # The leading 1 keeps the shell from reading the digits as octal.
+  millionths=$(($(printf '1%.6s' "${fraction#.}000000") - 1000000))
+  budget=$(((whole * unit + millionths * unit / 1000000) / 1048576))
+  [ "$budget" -ge 512 ] || refuse_budget "is less than the smallest budget, 512 MiB"
 }
 
 # Sets $own_heap, in MiB, from the last -Xmx in COFFER_JAVA_OPTS, or to 0. The JVM reports a malformed size.

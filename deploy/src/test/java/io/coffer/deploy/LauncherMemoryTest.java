@@ -2,6 +2,7 @@ package io.coffer.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.unit.DataSize;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,9 +49,27 @@ final class LauncherMemoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"much", "4", "4g", "1.5GiB", "08GiB", "100MiB", "-1GiB", "99999999999999999999GiB"})
-    void aWrongBudgetIsRefused(String variable) throws Exception {
-        assertThat(choose("server", variable, 2)).contains("COFFER_MEMORY must be", variable);
+    @ValueSource(
+            strings = {"4GB", "4gib", "4Gi", "1.5GiB", "0.5 GiB", "1.08 TB", "1TiB", "600MB", "999999Ki", "4294967296"})
+    void theVariableIsReadLikeOtherSizes(String variable) throws Exception {
+        assertThat(choose("server", variable, 0))
+                .startsWith("-Dcoffer.memory=" + (DataSize.parse(variable).bytes() >> 20 << 20) + " ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "much, not a size",
+        "4, smallest budget",
+        "4g, or 4GiB",
+        "1.5.1GiB, not a size",
+        "08GiB, not a size",
+        "512MB, smallest budget",
+        "-1GiB, not a size",
+        "99999999999TiB, too large",
+        "99999999999999999999GiB, not a size"
+    })
+    void aWrongBudgetIsRefused(String variable, String reason) throws Exception {
+        assertThat(choose("server", variable, 2)).contains("COFFER_MEMORY", variable, reason);
     }
 
     /** Earlier releases took the limit from the heap, so operators have raised that for large caches. Repair's buffers follow it too. */
