@@ -34,9 +34,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The process {@code coffer gateway}, which joins a cluster and runs the gateway role. */
 public final class GatewayProcess implements RoleProcess {
+    private static final Logger LOG = LoggerFactory.getLogger(GatewayProcess.class);
+
     private final CloseStack resources = new CloseStack();
     private final GatewayEndpoints endpoints;
     private final Duration drain;
@@ -124,6 +128,9 @@ public final class GatewayProcess implements RoleProcess {
         String failure = "there are no volumes to write to: too few dataservers are there";
         StartupRetry.Attempt<ClusterMap> attempt =
                 () -> Optional.of(map.get()).filter(now -> notReady(now).isEmpty());
+        if (attempt.get().isEmpty()) {
+            LOG.info("the gateway waits for volumes, which need enough dataservers for the protection policy");
+        }
         if (sharesProcess) {
             StartupRetry.indefinitely(failure, attempt);
         } else {

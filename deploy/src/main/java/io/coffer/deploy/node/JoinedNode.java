@@ -39,6 +39,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -118,12 +119,17 @@ final class JoinedNode implements AutoCloseable {
             throws StartException, IOException, InterruptedException {
 
         if (invitation.isEmpty()) {
-            throw new StartException(NodeIdentity.load(keys)
-                            .map(expired -> "the certificate of " + expired + " has expired, as the clock here shows "
-                                    + clock.now().truncatedTo(ChronoUnit.SECONDS)
-                                    + ": put the clock right, or give the process another token with")
+            Optional<NodeIdentity> former = NodeIdentity.load(keys);
+            throw new StartException(former.map(expired ->
+                                    "the certificate of " + expired + " has expired, as the clock here shows "
+                                            + clock.now().truncatedTo(ChronoUnit.SECONDS)
+                                            + ": put the clock right, or give the process another token with")
                             .orElse("this process is in no cluster yet: give it a token with")
-                    + " node.token or node.token-file (coffer admin token create makes one)");
+                    + " node.token or node.token-file ('coffer admin token create --role "
+                    + applicant.role().name().toLowerCase(Locale.ROOT) + "' makes one)"
+                    + (former.isEmpty() && applicant.role() == Node.Role.METASERVER
+                            ? ", or set 'initialize: true' if it is the first metaserver of a new cluster"
+                            : ""));
         }
         try {
             return new JoinClient(keys, clock, Ticker.SYSTEM, random, PAUSE)

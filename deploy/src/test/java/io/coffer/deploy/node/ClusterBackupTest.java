@@ -64,7 +64,7 @@ final class ClusterBackupTest {
     void objectsAreFoundOnADataserverThatJoinedAfterTheBackup() throws Exception {
         assertThat(admin("backup", "create", place, "--unencrypted")).startsWith("0 ");
         cluster.startDataserver("later", cluster.token("dataserver"));
-        assertThat(admin("node", "drain", "data")).startsWith("0 ");
+        assertThat(admin("node", "drain", "data")).startsWith("0 ").contains("disk drains", "metaserver list");
         SOON.until(() -> admin("node", "remove", "data").startsWith("0 "));
         put(OBJECTS);
         cluster.stop();
@@ -88,9 +88,14 @@ final class ClusterBackupTest {
         assertThat(cluster.request("GET", "/kept/" + OBJECTS, new byte[0]).statusCode())
                 .isEqualTo(404);
         put(OBJECTS);
-        assertThat(admin("verification", "start", "--parallel", "4")).startsWith("0 ");
-        SOON.untilAsserted(() ->
-                assertThat(admin("verification", "status")).startsWith("0 DONE").contains("13 whole"));
+        assertThat(admin("verification", "start", "--parallel", "4"))
+                .startsWith("0 ")
+                .contains("verification status");
+        SOON.untilAsserted(() -> assertThat(admin("verification", "status"))
+                .startsWith("0 DONE")
+                .contains("13 whole")
+                .doesNotContain("due at"));
+        SOON.untilAsserted(() -> assertThat(admin("job", "list")).containsPattern("(?m)^job-reports +\\w+ +2 nodes "));
     }
 
     @Test

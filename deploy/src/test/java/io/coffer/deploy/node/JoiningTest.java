@@ -50,6 +50,8 @@ final class JoiningTest {
             String token = cluster.token("metaserver");
             assertThatThrownBy(() -> cluster.startMetaserver("second", token, true))
                     .hasMessageContaining("both 'initialize: true' and a join token");
+            assertThatThrownBy(() -> cluster.startMetaserver("second", "", false))
+                    .hasMessageContainingAll("--role metaserver", "or set 'initialize: true'");
             assertThat(directory.resolve("second/keys")).isEmptyDirectory();
 
             cluster.startMetaserver("second", "", true);

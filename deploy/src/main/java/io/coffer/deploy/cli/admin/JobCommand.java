@@ -24,14 +24,22 @@ final class JobCommand extends Noun {
         try (AdminClient client = admin.client()) {
             JsonNode jobs = client.list(Map.of(), "jobs");
             if (!admin.printsJson()) {
-                jobs.forEach(
-                        job -> ((ObjectNode) job).put("progress", progress(job)).put("late", late(job)));
+                jobs.forEach(job -> ((ObjectNode) job)
+                        .put("progress", progress(job))
+                        .put("late", late(job))
+                        .put("owners", owners(job)));
             }
             admin.print(
                     jobs,
                     List.of("name", "state", "owners", "lastRun", "progress", "expectedEnd", "late", "lastError"));
         }
         return 0;
+    }
+
+    /** The names of all owners would push the later columns off the screen. */
+    private static String owners(JsonNode job) {
+        JsonNode owners = job.path("owners");
+        return owners.size() > 1 ? owners.size() + " nodes" : owners.path(0).asString("");
     }
 
     private static String late(JsonNode job) {

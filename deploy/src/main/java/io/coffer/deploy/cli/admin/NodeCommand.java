@@ -15,9 +15,9 @@ final class NodeCommand {
 
     private NodeCommand() {}
 
-    private static int drainHasBegun(AdminCommand admin) {
+    private static int drainHasBegun(AdminCommand admin, String advice) {
         if (!admin.printsJson()) {
-            admin.print("The drain has begun. 'coffer admin disk drains' shows its progress.");
+            admin.print("The drain has begun. " + advice);
         }
         return 0;
     }
@@ -37,14 +37,18 @@ final class NodeCommand {
 
         @Command(
                 name = "drain",
-                description = "Move a dataserver's data to other nodes, and place no new data on it.",
+                description =
+                        "Move a dataserver's data or a metaserver's groups to other nodes, and place nothing new on it.",
                 mixinStandardHelpOptions = true)
         int drain(
                 @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
                 @Option(names = "--force", description = FORCE_DRAIN) boolean force)
                 throws AdminFailure {
             tellForced(force, "POST", "nodes", node, "drain");
-            return drainHasBegun(admin);
+            return drainHasBegun(
+                    admin,
+                    "Follow a dataserver with 'coffer admin disk drains'.\n"
+                            + "Follow a metaserver with 'coffer admin metaserver list'; it keeps each group until another metaserver can take its place.");
         }
 
         @Command(
@@ -184,7 +188,7 @@ final class NodeCommand {
                 @Option(names = "--force", description = FORCE_DRAIN) boolean force)
                 throws AdminFailure {
             tellForced(force, "POST", "disks", idOf(disk), "drain");
-            return drainHasBegun(admin);
+            return drainHasBegun(admin, "'coffer admin disk drains' shows its progress.");
         }
 
         @Command(

@@ -40,7 +40,11 @@ final class VerificationCommand extends Noun {
         Map<String, Object> request = VerifyCommand.request(target, quick, this::misuse);
         parallel.ifPresent(number -> request.put("parallel", number));
         days.ifPresent(number -> request.put("days", number));
-        return send("POST", request, "verification");
+        send("POST", request, "verification");
+        if (!admin.printsJson()) {
+            admin.print("The verification has begun. 'coffer admin verification status' shows its progress.");
+        }
+        return 0;
     }
 
     @Command(
@@ -61,9 +65,10 @@ final class VerificationCommand extends Noun {
         if (admin.printsJson()) {
             admin.print(status);
         } else {
+            String deadline = (status.path("lateSeconds").asLong(0) > 0 ? ", overdue since " : ", due at ")
+                    + status.path("due").asString("");
             admin.print(state + ": started at " + status.path("started").asString("")
-                    + (status.path("lateSeconds").asLong(0) > 0 ? ", overdue since " : ", due at ")
-                    + status.path("due").asString("") + ".");
+                    + (state.equals("DONE") || state.equals("CANCELLED") ? "" : deadline) + ".");
             status.path("objects").forEach(object -> admin.print(VerifyText.object(object)));
             summary.disks().forEach(disk -> admin.print(VerifyText.disk(disk)));
             if (status.path("truncated").asBoolean(false)) {

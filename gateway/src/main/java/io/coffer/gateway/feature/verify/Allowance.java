@@ -2,7 +2,7 @@ package io.coffer.gateway.feature.verify;
 
 import io.coffer.common.time.Ticker;
 
-/** What is left of one page's budget. Every page takes at least one step, so a verification always advances. Thread-safe. */
+/** The remaining budget of one page. Every page takes at least one step, so a verification always advances. Thread-safe. */
 final class Allowance {
     private final Ticker ticker;
     private final Verifier.Budget budget;
