@@ -68,7 +68,7 @@ final class DurableAppends {
                 .thenCompose(_ -> reply)
                 .thenCompose(stored -> {
                     CompletableFuture<AppendEntriesReplyProto> durable = new CompletableFuture<>();
-                    release(member, stored, durable);
+                    release(member, request.getLeaderTerm(), stored, durable);
                     return durable;
                 });
     }
@@ -94,8 +94,10 @@ final class DurableAppends {
         });
     }
 
+    /** @param leaderTerm that of the request, because the reply to a leader's first request has the earlier term */
     private static void release(
             RaftServer.Division member,
+            long leaderTerm,
             AppendEntriesReplyProto reply,
             CompletableFuture<AppendEntriesReplyProto> durable) {
         if (reply.getResult() != AppendEntriesReplyProto.AppendResult.SUCCESS) {
@@ -107,7 +109,7 @@ final class DurableAppends {
             // The term is read last, because a later leader may have replaced the entries.
             long flushed = member.getRaftLog().getFlushIndex();
             long term = member.getInfo().getCurrentTerm();
-            if (term != reply.getTerm()) {
+            if (term != leaderTerm) {
                 durable.complete(reply.toBuilder()
                         .setResult(AppendEntriesReplyProto.AppendResult.NOT_LEADER)
                         .setTerm(term)
@@ -115,7 +117,7 @@ final class DurableAppends {
             } else if (flushed >= reply.getMatchIndex()) {
                 durable.complete(reply);
             } else if (member.getInfo().isAlive()) {
-                LATER.execute(() -> release(member, reply, durable));
+                LATER.execute(() -> release(member, leaderTerm, reply, durable));
             } else {
                 durable.completeExceptionally(
                         new IOException("the member was closed before it had stored the entries"));

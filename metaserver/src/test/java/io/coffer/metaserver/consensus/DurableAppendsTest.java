@@ -144,7 +144,11 @@ final class DurableAppendsTest {
                 .appendEntries(new StreamObserver<>() {
                     @Override
                     public void onNext(AppendEntriesReplyProto reply) {
-                        acknowledged.complete(reply.getMatchIndex());
+                        if (reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
+                            acknowledged.complete(reply.getMatchIndex());
+                        } else {
+                            onError(new AssertionError("refused as " + reply.getResult()));
+                        }
                     }
 
                     @Override
