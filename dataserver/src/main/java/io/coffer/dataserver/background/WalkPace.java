@@ -9,8 +9,8 @@ final class WalkPace {
     /** The effects of a change arrive later, such as the erasure of a dead record. */
     private static final long AFTER_CHANGE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** A full disk of 20 TB is walked every 1.5 seconds. */
-    private static final long PAUSE_PER_SEGMENT_NANOS = 20_000;
+    /** A full disk of 20 TB is walked every 1.5 seconds, and a small disk at every step. */
+    private static final long PAUSE_PER_THOUSAND_SEGMENTS_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private DiskCompaction.@Nullable Conditions seen;
     private long sinceChange;
@@ -22,7 +22,7 @@ final class WalkPace {
             wake();
         }
         sinceWalk += elapsedNanos;
-        long pause = now.segments() * PAUSE_PER_SEGMENT_NANOS;
+        long pause = now.segments() / 1000 * PAUSE_PER_THOUSAND_SEGMENTS_NANOS;
         if (sinceChange >= AFTER_CHANGE_NANOS || sinceWalk < pause) {
             return false;
         }
