@@ -29,7 +29,7 @@ final class CombinedProcessTest {
                 AdminClient admin = cluster.admin()) {
             cluster.request("PUT", "/bucket", NONE);
             cluster.request("PUT", "/bucket/separate", body);
-            assertThat(chunkConnections(cluster)).isPositive();
+            assertThat(networkRequests(cluster)).isPositive();
             cluster.stop();
 
             cluster.onRemoval(() -> ended.set(true));
@@ -37,7 +37,15 @@ final class CombinedProcessTest {
             assertThat(cluster.request("GET", "/bucket/separate", NONE).body()).isEqualTo(body);
             assertThat(cluster.request("PUT", "/bucket/combined", body).statusCode())
                     .isEqualTo(200);
-            assertThat(chunkConnections(cluster)).isZero();
+            // A background job that ran before the dataserver had started may still have a request on the network.
+            await().untilAsserted(() -> {
+                double before = networkRequests(cluster);
+                assertThat(cluster.request("PUT", "/bucket/direct", body).statusCode())
+                        .isEqualTo(200);
+                assertThat(cluster.request("GET", "/bucket/direct", NONE).body())
+                        .isEqualTo(body);
+                assertThat(networkRequests(cluster)).isEqualTo(before);
+            });
             cluster.stop();
 
             cluster.startMetaserver();
@@ -63,10 +71,10 @@ final class CombinedProcessTest {
         }
     }
 
-    private static double chunkConnections(SmallCluster cluster) throws Exception {
+    private static double networkRequests(SmallCluster cluster) throws Exception {
         return cluster.metrics("dataserver")
                 .lines()
-                .filter(line -> line.matches("coffer_chunk\\w*_connections .*"))
+                .filter(line -> line.startsWith("coffer_chunks_requests_total "))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.indexOf(' '))))
                 .findFirst()
                 .orElseThrow();
