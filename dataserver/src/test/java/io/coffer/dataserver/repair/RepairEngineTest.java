@@ -403,6 +403,7 @@ final class RepairEngineTest {
         runUntil(engine, () -> engine.done().missing.sum() > 0);
         assertThat(theirs.peek()).contains(chunk(there, 1, 7));
         assertIsHere(1, 7);
+        assertThat(engine.done().missing.sum()).isEqualTo(1);
     }
 
     private void loseSegmentOf(long volume, long number) throws Exception {

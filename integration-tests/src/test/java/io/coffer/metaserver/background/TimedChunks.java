@@ -128,32 +128,32 @@ final class TimedChunks implements OwnChunks {
 
     @Override
     public void refuseChanges(boolean refuse) {
-        throw new UnsupportedOperationException();
+        throw new AssertionError("a rebuild must not block changes");
     }
 
     @Override
     public void learnEpoch(VolumeId volume, long epoch) {
-        throw new UnsupportedOperationException();
+        throw new AssertionError("a rebuild must not set an epoch except by a fence");
     }
 
     @Override
     public ChunkWriter create(ChunkDescriptor chunk) {
-        throw new UnsupportedOperationException();
+        throw new AssertionError("a rebuild must not write as a client");
     }
 
     @Override
     public boolean delete(ChunkAddress chunk) {
-        throw new UnsupportedOperationException();
+        throw new AssertionError("a rebuild must not delete a chunk");
     }
 
     @Override
     public List<Deletion> deleteAll(List<ChunkAddress> chunks) {
-        throw new UnsupportedOperationException();
+        throw new AssertionError("a rebuild must not delete chunks");
     }
 
     @Override
     public List<ChunkDescriptor> list(DiskId disk, @Nullable ExtentId after, long bornBeforeMillis, int limit) {
-        throw new UnsupportedOperationException();
+        throw new AssertionError("a rebuild must not list a whole disk");
     }
 
     @Override
