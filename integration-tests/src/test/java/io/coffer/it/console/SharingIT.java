@@ -49,8 +49,9 @@ final class SharingIT {
             friend.page().navigate(url);
             assertThat(friend.text("the content")).isVisible();
 
-            owner.signIn(store.accessKey(), store.secretKey())
-                    .go("/buckets/" + bucket + "/links")
+            // The open page notices the sign-in. At the start address, its redirect would race with the reload.
+            owner.go("/buckets/" + bucket + "/links")
+                    .signIn(store.accessKey(), store.secretKey())
                     .page()
                     .reload();
             assertThat(owner.row(NAME)).containsText("Password");
