@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses disks for volume members. Among the allowed disks that are not overloaded, it prefers the one farthest from the other members, then
@@ -53,6 +55,7 @@ public final class DiskChoice {
     private final Map<VolumeKind, Spread> spreads = new HashMap<>();
     private final List<Disk> usable;
     private final Map<NodeId, List<Disk>> usableByNode;
+    private final List<List<Option>> optionsByNode;
     private final ClusterMap map;
     private final Map<DiskId, Integer> weights = new HashMap<>();
     private final long allWeights;
@@ -61,7 +64,27 @@ public final class DiskChoice {
     private final Map<DiskId, Map<DiskId, Double>> partners = new HashMap<>();
     private long usableMemberships;
 
-    private record Candidate(Disk disk, boolean overloaded, long crowding, double delay, double load) {}
+    /** A disk with its entries in the maps, so that a search among thousands needs no lookups. */
+    private record Option(Disk disk, int weight, List<List<Member>> volumes) {}
+
+    private record Candidate(
+            Disk disk, boolean overloaded, long crowding, double delay, double load, int sharedVolumes) {
+        boolean beats(@Nullable Candidate other) {
+            if (other == null) {
+                return true;
+            }
+            int order = Boolean.compare(overloaded, other.overloaded);
+            order = order != 0 ? order : Long.compare(crowding, other.crowding);
+            order = order != 0 ? order : Boolean.compare(disk.slow(), other.disk.slow());
+            order = order != 0 ? order : Double.compare(delay, other.delay);
+            order = order != 0 ? order : Double.compare(load, other.load);
+            order = order != 0 ? order : Integer.compare(sharedVolumes, other.sharedVolumes);
+            return (order != 0
+                            ? order
+                            : disk.id().value().compareTo(other.disk.id().value()))
+                    < 0;
+        }
+    }
 
     public DiskChoice(ClusterMap map) {
         this(map, Sites.ANY, false);
@@ -93,6 +116,16 @@ public final class DiskChoice {
         }
         this.allWeights =
                 weights.values().stream().mapToLong(Integer::longValue).sum();
+        this.optionsByNode = usableByNode.values().stream()
+                .map(disks -> disks.stream().map(this::option).toList())
+                .toList();
+    }
+
+    private Option option(Disk disk) {
+        return new Option(
+                disk,
+                weights.getOrDefault(disk.id(), 0),
+                memberships.computeIfAbsent(disk.id(), _ -> new ArrayList<>()));
     }
 
     private static boolean isUsable(ClusterMap map, Disk disk, Sites sites) {
@@ -142,12 +175,20 @@ public final class DiskChoice {
 
     /** Returns a usable disk's share of a number of members, in proportion to its size. */
     double share(DiskId disk, long members) {
-        return (double) (members * weights.getOrDefault(disk, 0)) / allWeights;
+        return share(weights.getOrDefault(disk, 0), members);
+    }
+
+    private double share(int weight, long members) {
+        return (double) (members * weight) / allWeights;
     }
 
     /** Whether a disk has far more than its share. Such a disk is chosen last; otherwise a small domain would be in every volume and limit them all. */
     public boolean isOverloaded(DiskId disk) {
-        return memberships(disk) >= OVERLOAD * share(disk, usableMemberships) + OVERLOAD_SLACK;
+        return isOverloaded(memberships(disk), weights.getOrDefault(disk, 0));
+    }
+
+    private boolean isOverloaded(int members, int weight) {
+        return members >= OVERLOAD * share(weight, usableMemberships) + OVERLOAD_SLACK;
     }
 
     public void count(List<Member> members) {
@@ -195,7 +236,8 @@ public final class DiskChoice {
         return best(
                 spread,
                 chosen,
-                usable.stream().filter(disk -> allowed.test(disk) && spread.admits(disk.id(), chosen)),
+                optionsByNode,
+                disk -> allowed.test(disk) && spread.admits(disk.id(), chosen),
                 _ -> 0,
                 scatters ? familiarity(chosen) : Map.of());
     }
@@ -236,48 +278,69 @@ public final class DiskChoice {
     /**
      * Returns the best allowed disk to join the chosen ones. It is always in the kind's sites; the caller must enforce the rest of the rule.
      *
-     * @param delay rates the time until a member on a disk would be filled, which matters more than the disk's usage
+     * @param delay rates the time until a member on a disk would be filled, which matters more than the disk's usage; never negative
      */
     public Optional<Disk> best(
             Spread spread, Collection<DiskId> chosen, Predicate<Disk> allowed, ToDoubleFunction<Disk> delay) {
         return best(
                 spread,
                 chosen,
-                usable.stream().filter(disk -> spread.isInside(disk.id()) && allowed.test(disk)),
+                optionsByNode,
+                disk -> spread.isInside(disk.id()) && allowed.test(disk),
                 delay,
                 Map.of());
     }
 
     Optional<Disk> best(Spread spread, Collection<DiskId> chosen, Stream<Disk> among) {
-        return best(spread, chosen, among, _ -> 0, Map.of());
+        return best(spread, chosen, among.map(disk -> List.of(option(disk))).toList(), _ -> true, _ -> 0, Map.of());
     }
 
+    /** @param among groups of disks, each on one node */
     private Optional<Disk> best(
             Spread spread,
             Collection<DiskId> chosen,
-            Stream<Disk> among,
+            Collection<List<Option>> among,
+            Predicate<Disk> allowed,
             ToDoubleFunction<Disk> delay,
             Map<DiskId, Double> familiarity) {
-        return among.map(disk -> new Candidate(
-                        disk,
-                        isOverloaded(disk.id()),
-                        spread.crowding(disk.id(), chosen),
-                        delay.applyAsDouble(disk),
-                        load(disk.id())
-                                + familiarity.getOrDefault(disk.id(), 0.0) / weights.getOrDefault(disk.id(), 1)))
-                .min(Comparator.comparing(Candidate::overloaded)
-                        .thenComparingLong(Candidate::crowding)
-                        .thenComparing(candidate -> candidate.disk().slow())
-                        .thenComparingDouble(Candidate::delay)
-                        .thenComparingDouble(Candidate::load)
-                        .thenComparingInt(candidate -> sharedVolumes(candidate.disk(), chosen))
-                        .thenComparing(candidate -> candidate.disk().id().value()))
-                .map(Candidate::disk);
+        Set<NodeId> occupied = chosen.stream()
+                .map(map.disks()::get)
+                .filter(Objects::nonNull)
+                .map(Disk::node)
+                .collect(Collectors.toSet());
+        Candidate best = null;
+        for (List<Option> ofNode : among) {
+            Disk first = ofNode.getFirst().disk();
+            boolean equallyFar = !occupied.contains(first.node());
+            long nodeCrowding = spread.crowding(first.id(), chosen);
+            for (Option option : ofNode) {
+                Disk disk = option.disk();
+                long crowding = equallyFar ? nodeCrowding : spread.crowding(disk.id(), chosen);
+                boolean overloaded = isOverloaded(option.volumes().size(), option.weight());
+                double load = load(option.volumes().size(), option.weight());
+                // The costly criteria can only make a disk worse, and most disks lose without them.
+                if (new Candidate(disk, overloaded, crowding, 0, load, 0).beats(best) && allowed.test(disk)) {
+                    Candidate rated = new Candidate(
+                            disk,
+                            overloaded,
+                            crowding,
+                            delay.applyAsDouble(disk),
+                            load + familiarity.getOrDefault(disk.id(), 0.0) / Math.max(1, option.weight()),
+                            sharedVolumes(disk, chosen));
+                    best = rated.beats(best) ? rated : best;
+                }
+            }
+        }
+        return Optional.ofNullable(best).map(Candidate::disk);
     }
 
     /** The counted members of a disk in relation to its weight. */
     double load(DiskId disk) {
-        return (memberships(disk) + 0.5) / weights.getOrDefault(disk, 1);
+        return load(memberships(disk), weights.getOrDefault(disk, 0));
+    }
+
+    private static double load(int members, int weight) {
+        return (members + 0.5) / Math.max(1, weight);
     }
 
     private int sharedVolumes(Disk disk, Collection<DiskId> chosen) {

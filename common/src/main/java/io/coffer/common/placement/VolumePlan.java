@@ -127,6 +127,9 @@ public final class VolumePlan {
 
     /** Prefers a spare volume that serves a disk in need, unless it has another slow disk, or less than half the room of the new volume on its fullest disk. */
     private Volume substitute(Volume fresh, List<Volume> spare, Predicate<Disk> needsOne) {
+        if (spare.isEmpty()) {
+            return fresh;
+        }
         double least = map.leastFreeFraction(fresh) / 2;
         Map<DiskId, Disk> withRoom = new HashMap<>();
         choice.usable().stream()
