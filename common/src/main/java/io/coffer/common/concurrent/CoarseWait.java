@@ -2,7 +2,9 @@ package io.coffer.common.concurrent;
 
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +42,15 @@ public final class CoarseWait {
         Wait(CompletableFuture<T> future, long nanos) {
             this.future = future;
             // A copy, as the future is its maker's to complete.
-            this.outcome = future.copy();
+            this.outcome = new CompletableFuture<>();
+            Outcomes.observe(future, (value, failure) -> {
+                if (failure == null) {
+                    outcome.complete(value);
+                } else {
+                    outcome.completeExceptionally(
+                            failure instanceof CancellationException ? new CompletionException(failure) : failure);
+                }
+            });
             this.deadlineNanos = System.nanoTime() + nanos;
         }
 

@@ -1,6 +1,7 @@
 package io.coffer.metaserver.rpc;
 
 import com.google.protobuf.MessageLite;
+import io.coffer.common.concurrent.Outcomes;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
@@ -64,7 +65,7 @@ final class MetadataCalls {
             caller.reject(String.valueOf(e.getMessage()), () -> admission.leave(size + estimate));
             return;
         }
-        reply.whenComplete((value, failure) -> {
+        Outcomes.observe(reply, (value, failure) -> {
             if (failure != null) {
                 span.fail(failure.getClass().getSimpleName());
             }

@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.concurrent.NamedThreads;
+import io.coffer.common.concurrent.Outcomes;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
@@ -187,7 +188,7 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
         boolean admitted = calls.incrementAndGet() <= settings.calls();
         admitted &= bytes.addAndGet(size) <= settings.bytes();
         CompletableFuture<R> result = new CompletableFuture<>();
-        result.whenComplete((reply, failure) -> {
+        Outcomes.observe(result, (reply, failure) -> {
             calls.decrementAndGet();
             bytes.addAndGet(-size);
         });
