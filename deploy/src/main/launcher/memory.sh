@@ -90,6 +90,15 @@ parse_heap() {
   done
 }
 
+# Adds to $memory_flags if the kernel grants huge pages only on request. request_huge_pages ROOT
+request_huge_pages() {
+  setting=$1/sys/kernel/mm/transparent_hugepage/enabled
+  [ -r "$setting" ] && read -r modes < "$setting" || return 0
+  case $modes in
+    *"[madvise]"*) memory_flags="$memory_flags -XX:+UseTransparentHugePages" ;;
+  esac
+}
+
 # Sets $memory_flags. ROOT precedes the paths of the kernel's files, for tests. choose_memory COMMAND [ROOT]
 choose_memory() {
   if [ -n "${COFFER_MEMORY-}" ]; then parse_budget; else detect_budget "$1" "${2-}"; fi
@@ -100,4 +109,8 @@ choose_memory() {
   direct=$((budget / 2 + 256))
   parse_heap
   memory_flags="-Dcoffer.memory=$((budget * 1048576)) -Xmx${heap}m -XX:MaxDirectMemorySize=$((own_heap > direct ? own_heap : direct))m"
+  case $1 in
+    # A single node stays without them, because they add over 100 MiB to an idle process.
+    node | gateway | metaserver | dataserver) [ "$budget" -lt 4096 ] || request_huge_pages "${2-}" ;;
+  esac
 }

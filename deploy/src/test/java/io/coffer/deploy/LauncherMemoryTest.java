@@ -88,6 +88,21 @@ final class LauncherMemoryTest {
         assertThat(choose("node", budget, options, 0)).contains("-XX:MaxDirectMemorySize=" + directMiB + "m");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "node, 4GiB, always [madvise] never, true",
+        "node, 2GiB, always [madvise] never, false",
+        "server, 4GiB, always [madvise] never, false",
+        "node, 4GiB, always madvise [never], false"
+    })
+    void aLargeClusterProcessRequestsHugePages(String command, String budget, String modes, boolean requested)
+            throws Exception {
+        write("sys/kernel/mm/transparent_hugepage/enabled", modes);
+
+        assertThat(choose(command, budget, 0).contains("+UseTransparentHugePages"))
+                .isEqualTo(requested);
+    }
+
     private void write(String file, String text) throws IOException {
         Files.createDirectories(root.resolve(file).getParent());
         Files.writeString(root.resolve(file), text + "\n");
