@@ -13,11 +13,13 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
  * Holds a follower's acknowledgement back until the entries are on its disk. When a leader repeats entries that still wait for their sync, Ratis
- * finds them in its cache and acknowledges them at once.
+ * finds them in its cache and acknowledges them at once. It would also apply new entries while the disk still has those that they replace.
  */
 final class DurableAppends {
     private static final Executor LATER = CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS);
@@ -27,7 +29,8 @@ final class DurableAppends {
     /** While an unfinished append truncates the log, the flush index still counts the replaced entries. */
     private final Set<Append> unfinished = ConcurrentHashMap.newKeySet();
 
-    private record Append(RaftServer.Division member, CompletableFuture<Void> finished) {}
+    /** @param overlaps whether the log had entries at its indexes, which it may replace */
+    private record Append(RaftServer.Division member, boolean overlaps, CompletableFuture<Void> finished) {}
 
     private DurableAppends(RaftServer server) {
         this.server = server;
@@ -49,15 +52,30 @@ final class DurableAppends {
                 });
     }
 
-    private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
+    private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto received) throws IOException {
+        RaftServer.Division member = server.getDivision(
+                ProtoUtils.toRaftGroupId(received.getServerRequest().getRaftGroupId()));
+
+        RaftLog log = member.getRaftLog();
+        boolean overlaps =
+                received.getEntriesCount() > 0 && received.getEntries(0).getIndex() < log.getNextIndex();
+        // The log is read first, because an append registers before it changes the log. A later request repeats the
+        // commit index.
+        boolean unsettled = overlaps
+                || received.hasPreviousLog() && !log.contains(TermIndex.valueOf(received.getPreviousLog()))
+                || unfinished.stream()
+                        .anyMatch(append -> append.overlaps() && append.member().equals(member));
+        AppendEntriesRequestProto request = unsettled
+                ? received.toBuilder()
+                        .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
+                        .build()
+                : received;
         if (request.getEntriesCount() == 0) {
             return server.appendEntriesAsync(request);
         }
-        RaftServer.Division member = server.getDivision(
-                ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()));
         // A closed member never finishes its appends.
         unfinished.removeIf(append -> !append.member().getInfo().isAlive());
-        CompletableFuture<AppendEntriesReplyProto> reply = begin(request, member);
+        CompletableFuture<AppendEntriesReplyProto> reply = begin(request, member, overlaps);
         List<CompletableFuture<Void>> earlier = new ArrayList<>();
         for (Append append : unfinished) {
             if (append.member().equals(member)) {
@@ -74,9 +92,9 @@ final class DurableAppends {
     }
 
     private CompletableFuture<AppendEntriesReplyProto> begin(
-            AppendEntriesRequestProto request, RaftServer.Division member) {
+            AppendEntriesRequestProto request, RaftServer.Division member, boolean overlaps) {
         CompletableFuture<Void> finished = new CompletableFuture<>();
-        Append append = new Append(member, finished);
+        Append append = new Append(member, overlaps, finished);
         unfinished.add(append);
         CompletableFuture<AppendEntriesReplyProto> reply;
         try {

@@ -36,6 +36,7 @@ final class DurableAppendsTest {
     private final CompletableFuture<Void> disk = new CompletableFuture<>();
     private final CompletableFuture<Void> truncation = new CompletableFuture<>();
     private long term = 1;
+    private long leaderCommit = -1;
 
     @TempDir
     private Path directory;
@@ -75,14 +76,21 @@ final class DurableAppendsTest {
             try {
                 assertThat(append(channel, 2).get(1, TimeUnit.MINUTES)).isEqualTo(2);
                 term = 2;
+                leaderCommit = 1;
                 CompletableFuture<Long> first = append(channel, 1);
                 await().until(() -> log.getNextIndex() == 2);
 
                 CompletableFuture<Boolean> truncatedAtReply = append(channel, 1).thenApply(_ -> truncation.isDone());
+                heartbeat(channel, 1);
+                assertThat(log.getLastCommittedIndex())
+                        .as("the disk still has the replaced entries")
+                        .isNegative();
                 truncation.completeOnTimeout(null, 500, TimeUnit.MILLISECONDS);
 
                 assertThat(truncatedAtReply.get(1, TimeUnit.MINUTES)).isTrue();
                 assertThat(first.get(1, TimeUnit.MINUTES)).isOne();
+                heartbeat(channel, 1);
+                assertThat(log.getLastCommittedIndex()).isOne();
             } finally {
                 truncation.complete(null);
                 channel.shutdownNow();
@@ -121,17 +129,28 @@ final class DurableAppendsTest {
                 .build();
     }
 
-    /** Sends the entries from the first one, and returns the acknowledged index. */
-    private CompletableFuture<Long> append(ManagedChannel channel, int last) {
+    private AppendEntriesRequestProto.Builder request() {
         AppendEntriesRequestProto.Builder request = AppendEntriesRequestProto.newBuilder()
                 .setLeaderTerm(term)
-                .setLeaderCommit(-1)
+                .setLeaderCommit(leaderCommit)
                 .setInitializing(true);
         request.getServerRequestBuilder()
                 .setRequestorId(RaftPeerId.valueOf("leader").toByteString())
                 .setReplyId(FOLLOWER.toByteString())
                 .getRaftGroupIdBuilder()
                 .setId(group.toByteString());
+        return request;
+    }
+
+    private void heartbeat(ManagedChannel channel, int previous) throws Exception {
+        AppendEntriesRequestProto.Builder request = request();
+        request.getPreviousLogBuilder().setTerm(term).setIndex(previous);
+        send(channel, request).get(1, TimeUnit.MINUTES);
+    }
+
+    /** Sends the entries from the first one, and returns the acknowledged index. */
+    private CompletableFuture<Long> append(ManagedChannel channel, int last) {
+        AppendEntriesRequestProto.Builder request = request();
         for (int index = 0; index <= last; index++) {
             request.addEntriesBuilder()
                     .setTerm(term)
@@ -139,6 +158,10 @@ final class DurableAppendsTest {
                     .getMetadataEntryBuilder()
                     .setCommitIndex(0);
         }
+        return send(channel, request);
+    }
+
+    private static CompletableFuture<Long> send(ManagedChannel channel, AppendEntriesRequestProto.Builder request) {
         CompletableFuture<Long> acknowledged = new CompletableFuture<>();
         RaftServerProtocolServiceGrpc.newStub(channel)
                 .appendEntries(new StreamObserver<>() {
