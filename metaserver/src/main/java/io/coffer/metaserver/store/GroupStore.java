@@ -300,6 +300,16 @@ public final class GroupStore implements AutoCloseable {
         }
     }
 
+    /** The deleted current versions that a listing must step over in memory. */
+    long unflushedDeletions() {
+        ColumnFamilyHandle objects = handles.get(Family.OBJECTS);
+        try {
+            return objects == null ? 0 : db.getLongProperty(objects, "rocksdb.num-deletes-active-mem-table");
+        } catch (RocksDBException e) {
+            throw new StoreException("can't measure the metadata in " + directory, e);
+        }
+    }
+
     /** The approximate size of the rows, in files and in memory; 0 if it is unknown. */
     public long bytes() {
         try {

@@ -31,6 +31,9 @@ final class WriteBuffers implements AutoCloseable {
     /** The least time between two flushes for that reason, because each makes new files. */
     static final Duration FLUSH_SPACING = Duration.ofSeconds(5);
 
+    /** This bounds the cost of the first listing after a mass deletion, which would otherwise grow with the write buffers. */
+    static final long DELETIONS_BEFORE_FLUSH = 20_000;
+
     private final long bytes;
     private final WriteBufferManager manager;
     private final Map<GroupStore, Held> groups = new ConcurrentHashMap<>();
@@ -45,6 +48,7 @@ final class WriteBuffers implements AutoCloseable {
         AppliedIndex seen;
         long seenNanos;
         long flushedNanos;
+        long deletions;
 
         Held(AppliedIndex applied, long now) {
             flushed = applied;
@@ -119,7 +123,7 @@ final class WriteBuffers implements AutoCloseable {
             boolean idle = now - usage.held().seenNanos >= IDLE.toNanos();
             boolean slow = usage.store().steppedOver() >= STEPS_BEFORE_FLUSH
                     && now - usage.held().flushedNanos >= FLUSH_SPACING.toNanos();
-            if ((idle || slow || all > bytes / 2) && flush(usage)) {
+            if ((idle || slow || usage.held().deletions >= DELETIONS_BEFORE_FLUSH || all > bytes / 2) && flush(usage)) {
                 usage.held().flushedNanos = now;
                 all -= usage.bytes();
             }
@@ -138,6 +142,7 @@ final class WriteBuffers implements AutoCloseable {
                 held.seen = applied;
                 held.seenNanos = now;
             }
+            held.deletions = applied.equals(held.flushed) ? 0 : store.unflushedDeletions();
             return applied.equals(held.flushed) ? 0 : store.unflushedBytes();
         } finally {
             held.lock.unlock();

@@ -3,6 +3,7 @@ package io.coffer.metaserver.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.object.ObjectRows;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -82,6 +83,20 @@ class WriteBuffersTest {
         assertThat(idle.unflushedBytes()).isGreaterThan(10 * BODY_BYTES);
         resources.writeBuffers().look(System.nanoTime() + WriteBuffers.IDLE.toNanos());
         assertThat(idle.unflushedBytes()).isLessThan(10 * BODY_BYTES);
+    }
+
+    @Test
+    void aMassDeletionIsFlushedBeforeAnybodyLists() {
+        GroupStore group = group();
+        Transaction tx = group.begin();
+        for (int i = 0; i < WriteBuffers.DELETIONS_BEFORE_FLUSH; i++) {
+            tx.delete(ObjectRows.OBJECTS, Keys.number(i));
+        }
+        group.commit(tx, new AppliedIndex(1, 1));
+
+        resources.writeBuffers().look(System.nanoTime());
+
+        assertThat(group.unflushedDeletions()).isZero();
     }
 
     @Test
