@@ -72,6 +72,7 @@ public final class DiskReclaim {
         }
         indexWriter.submit(erase(records));
         nextErase = records.getLast().number() + 1;
+        disk.refreshSpace();
         return records.size();
     }
 
@@ -134,6 +135,7 @@ public final class DiskReclaim {
             }
         }
         counters.freedSegments.add(freed);
+        disk.refreshSpace();
         return freed;
     }
 

@@ -120,6 +120,16 @@ final class DiskSpace {
         }
     }
 
+    /** Notes space that was given back. */
+    void refresh() throws ChunkException {
+        allocating.lock();
+        try {
+            sample();
+        } finally {
+            allocating.unlock();
+        }
+    }
+
     private FileSystem.Space sample() throws ChunkException {
         try {
             FileSystem.Space now = files.space();

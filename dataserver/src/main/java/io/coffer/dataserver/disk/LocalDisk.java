@@ -362,6 +362,11 @@ public final class LocalDisk implements AutoCloseable {
         return table.free(segment, openSegments.spareBytes());
     }
 
+    /** Updates {@link #freeBytes} without waiting for the next {@link #checkSpace}. */
+    public void refreshSpace() throws ChunkException {
+        space.refresh();
+    }
+
     /** Keeps free segments ready. */
     public void prepare() throws ChunkException {
         table.prepare();

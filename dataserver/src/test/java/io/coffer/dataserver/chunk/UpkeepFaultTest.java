@@ -93,6 +93,22 @@ final class UpkeepFaultTest {
         }
     }
 
+    /** Rebalancing adds the bytes of a moved member to the free ones, so it would miss space that is in neither number. */
+    @Test
+    void freedSpaceIsReportedAtOnce() throws Exception {
+        put(0, 12 * PER_SEGMENT);
+        for (int number = 0; number < 12 * PER_SEGMENT; number++) {
+            store.store.delete(store.address(number));
+        }
+        store.settle();
+        long before = store.disk.status().freeBytes();
+
+        store.disk.reclaim().eraseDead();
+        store.disk.reclaim().free(segment -> true, Long.MAX_VALUE);
+
+        assertThat(store.disk.status().freeBytes()).isGreaterThan(before + 6L * PER_SEGMENT * LENGTH);
+    }
+
     /** The index may be older than the erasing, which is then done once more. */
     @Test
     void nothingIsWrittenWhereARecordIsErasedAgainAfterAKill() throws Exception {
