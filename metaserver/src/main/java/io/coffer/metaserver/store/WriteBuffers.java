@@ -47,14 +47,14 @@ final class WriteBuffers implements AutoCloseable {
         AppliedIndex flushed;
         AppliedIndex seen;
         long seenNanos;
-        long flushedNanos;
+        long slowFlushNanos;
         long deletions;
 
         Held(AppliedIndex applied, long now) {
             flushed = applied;
             seen = applied;
             seenNanos = now;
-            flushedNanos = now;
+            slowFlushNanos = now;
         }
     }
 
@@ -122,9 +122,11 @@ final class WriteBuffers implements AutoCloseable {
         for (Usage usage : usages) {
             boolean idle = now - usage.held().seenNanos >= IDLE.toNanos();
             boolean slow = usage.store().steppedOver() >= STEPS_BEFORE_FLUSH
-                    && now - usage.held().flushedNanos >= FLUSH_SPACING.toNanos();
+                    && now - usage.held().slowFlushNanos >= FLUSH_SPACING.toNanos();
             if ((idle || slow || usage.held().deletions >= DELETIONS_BEFORE_FLUSH || all > bytes / 2) && flush(usage)) {
-                usage.held().flushedNanos = now;
+                if (slow) {
+                    usage.held().slowFlushNanos = now;
+                }
                 all -= usage.bytes();
             }
         }
