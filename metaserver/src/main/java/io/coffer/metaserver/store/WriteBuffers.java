@@ -48,7 +48,6 @@ final class WriteBuffers implements AutoCloseable {
         AppliedIndex seen;
         long seenNanos;
         long slowFlushNanos;
-        long deletions;
 
         Held(AppliedIndex applied, long now) {
             flushed = applied;
@@ -58,7 +57,7 @@ final class WriteBuffers implements AutoCloseable {
         }
     }
 
-    private record Usage(GroupStore store, Held held, long bytes) {}
+    private record Usage(GroupStore store, Held held, long bytes, long deletions) {}
 
     private WriteBuffers(long bytes, Cache cache) {
         this.bytes = bytes;
@@ -115,7 +114,7 @@ final class WriteBuffers implements AutoCloseable {
     /** Flushes the groups that are idle, have slow listings, or take the room of others. */
     void look(long now) {
         List<Usage> usages = groups.entrySet().stream()
-                .map(group -> new Usage(group.getKey(), group.getValue(), usage(group.getKey(), group.getValue(), now)))
+                .map(group -> usage(group.getKey(), group.getValue(), now))
                 .sorted(Comparator.comparingLong(Usage::bytes).reversed())
                 .toList();
         long all = usages.stream().mapToLong(Usage::bytes).sum();
@@ -123,7 +122,7 @@ final class WriteBuffers implements AutoCloseable {
             boolean idle = now - usage.held().seenNanos >= IDLE.toNanos();
             boolean slow = usage.store().steppedOver() >= STEPS_BEFORE_FLUSH
                     && now - usage.held().slowFlushNanos >= FLUSH_SPACING.toNanos();
-            if ((idle || slow || usage.held().deletions >= DELETIONS_BEFORE_FLUSH || all > bytes / 2) && flush(usage)) {
+            if ((idle || slow || usage.deletions() >= DELETIONS_BEFORE_FLUSH || all > bytes / 2) && flush(usage)) {
                 if (slow) {
                     usage.held().slowFlushNanos = now;
                 }
@@ -133,19 +132,20 @@ final class WriteBuffers implements AutoCloseable {
     }
 
     /** What a group holds; nothing if all of it is on disk. */
-    private static long usage(GroupStore store, Held held, long now) {
+    private static Usage usage(GroupStore store, Held held, long now) {
         held.lock.lock();
         try {
             if (held.closed) {
-                return 0;
+                return new Usage(store, held, 0, 0);
             }
             AppliedIndex applied = store.applied();
             if (!applied.equals(held.seen)) {
                 held.seen = applied;
                 held.seenNanos = now;
             }
-            held.deletions = applied.equals(held.flushed) ? 0 : store.unflushedDeletions();
-            return applied.equals(held.flushed) ? 0 : store.unflushedBytes();
+            return applied.equals(held.flushed)
+                    ? new Usage(store, held, 0, 0)
+                    : new Usage(store, held, store.unflushedBytes(), store.unflushedDeletions());
         } finally {
             held.lock.unlock();
         }

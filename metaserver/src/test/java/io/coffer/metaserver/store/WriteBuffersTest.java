@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class WriteBuffersTest {
     private static final int BODY_BYTES = 4096;
+    private static final int FEW_DELETIONS = 10_000;
 
     @TempDir
     Path directory;
@@ -88,11 +89,7 @@ class WriteBuffersTest {
     @Test
     void aMassDeletionIsFlushedBeforeAnybodyLists() {
         GroupStore group = group();
-        Transaction tx = group.begin();
-        for (int i = 0; i < WriteBuffers.DELETIONS_BEFORE_FLUSH; i++) {
-            tx.delete(ObjectRows.OBJECTS, Keys.number(i));
-        }
-        group.commit(tx, new AppliedIndex(1, 1));
+        delete(group, WriteBuffers.DELETIONS_BEFORE_FLUSH);
 
         resources.writeBuffers().look(System.nanoTime());
 
@@ -102,21 +99,42 @@ class WriteBuffersTest {
     @Test
     void deletedRowsThatSlowListingsDownAreFlushed() {
         GroupStore group = group();
-        Transaction tx = group.begin();
-        int deleted = 10_000;
-        for (int i = 0; i < deleted; i++) {
-            tx.delete(ContentRows.INLINE, Keys.number(i));
-        }
-        group.commit(tx, new AppliedIndex(1, 1));
+        delete(group, FEW_DELETIONS);
         long later = System.nanoTime() + WriteBuffers.FLUSH_SPACING.toNanos();
         resources.writeBuffers().look(later);
         assertThat(group.files()).isEmpty();
 
-        for (int i = 0; i < 2 * WriteBuffers.STEPS_BEFORE_FLUSH / deleted; i++) {
-            group.scan(ContentRows.INLINE, new byte[0], null, null, new Steps(2 * deleted))
-                    .close();
-        }
+        listOften(group);
         resources.writeBuffers().look(later);
         assertThat(group.files()).isNotEmpty();
+    }
+
+    @Test
+    void theRestOfAMassDeletionIsFlushedAsSoonAsItSlowsListingsDown() {
+        GroupStore group = group();
+        long later = System.nanoTime() + WriteBuffers.FLUSH_SPACING.toNanos();
+        delete(group, WriteBuffers.DELETIONS_BEFORE_FLUSH);
+        resources.writeBuffers().look(later);
+        delete(group, FEW_DELETIONS);
+
+        listOften(group);
+        resources.writeBuffers().look(later);
+
+        assertThat(group.unflushedDeletions()).isZero();
+    }
+
+    private void delete(GroupStore group, long rows) {
+        Transaction tx = group.begin();
+        for (int i = 0; i < rows; i++) {
+            tx.delete(ObjectRows.OBJECTS, Keys.number(writes++));
+        }
+        group.commit(tx, new AppliedIndex(1, writes));
+    }
+
+    private static void listOften(GroupStore group) {
+        for (int i = 0; i < 2 * WriteBuffers.STEPS_BEFORE_FLUSH / FEW_DELETIONS; i++) {
+            group.scan(ObjectRows.OBJECTS, new byte[0], null, null, new Steps(4 * FEW_DELETIONS))
+                    .close();
+        }
     }
 }
