@@ -372,7 +372,7 @@ final class RepairRun implements AutoCloseable {
     }
 
     private void tidyRound() {
-        cluster.reclaim();
+        cluster.reclaimAll();
         for (SimulatedNode node : cluster.nodes) {
             cluster.collectOrphans();
             node.follow();

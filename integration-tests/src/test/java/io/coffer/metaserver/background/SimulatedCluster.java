@@ -20,6 +20,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.job.Step;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.AccountCommand;
@@ -263,6 +264,17 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
     void reclaim() {
         lead(releaser, releaser::run);
         lead(reclaimer, reclaimer::run);
+    }
+
+    /** Takes steps while the reclaimer reports more work, as the scheduler does. Each step retries the postponed deletions of one volume. */
+    void reclaimAll() {
+        lead(releaser, releaser::run);
+        lead(reclaimer, () -> {
+            int steps = 2 * metadata.map().volumes().size();
+            while (reclaimer.run() == Step.Progress.MORE && steps > 0) {
+                steps--;
+            }
+        });
     }
 
     void collectOrphans() {
