@@ -100,9 +100,17 @@ class ErasureCodingPageIT {
                 .hasSize(2);
         awaitNodesDown(2);
         assertThat(page.run("admin status")).contains("AT_RISK");
-        assertThat(page.run("admin verify photos", "", 3))
-                .containsPattern("DEGRADED +photos/before.raw")
-                .doesNotContain("meanwhile.raw");
+        String verified = page.run("admin verify photos", "", 3);
+        assertThat(verified).containsPattern("DEGRADED +photos/before.raw");
+        assertThat(verified.contains("meanwhile.raw")).as(verified).isEqualTo(everyVolumeHasADeadMember());
+    }
+
+    /** The order in which the dataservers joined decides this: three that are early, and three that are late, have volumes only among themselves. */
+    private boolean everyVolumeHasADeadMember() throws IOException {
+        return AdminInterface.list(cluster.admin(0), "volumes")
+                .valueStream()
+                .map(JsonNode::toString)
+                .allMatch(volume -> volume.contains("dataserver-2") || volume.contains("dataserver-5"));
     }
 
     private void repair() throws Exception {
