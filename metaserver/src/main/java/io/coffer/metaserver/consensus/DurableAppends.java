@@ -29,8 +29,8 @@ final class DurableAppends {
     /** While an unfinished append truncates the log, the flush index still counts the replaced entries. */
     private final Set<Append> unfinished = ConcurrentHashMap.newKeySet();
 
-    /** @param overlaps whether the log had entries at its indexes, which it may replace */
-    private record Append(RaftServer.Division member, boolean overlaps, CompletableFuture<Void> finished) {}
+    /** @param overlaps whether the log may have entries at its indexes, which it would replace */
+    private record Append(RaftServer.Division member, long term, boolean overlaps, CompletableFuture<Void> finished) {}
 
     private DurableAppends(RaftServer server) {
         this.server = server;
@@ -57,8 +57,9 @@ final class DurableAppends {
                 ProtoUtils.toRaftGroupId(received.getServerRequest().getRaftGroupId()));
 
         RaftLog log = member.getRaftLog();
-        boolean overlaps =
-                received.getEntriesCount() > 0 && received.getEntries(0).getIndex() < log.getNextIndex();
+        boolean overlaps = received.getEntriesCount() > 0
+                && (mayFollowAnotherLeader(member, received.getLeaderTerm())
+                        || received.getEntries(0).getIndex() < log.getNextIndex());
         // The log is read first, because an append registers before it changes the log. A later request repeats the
         // commit index.
         boolean unsettled = overlaps
@@ -91,10 +92,18 @@ final class DurableAppends {
                 });
     }
 
+    /** Whether another leader's entries can still reach the log. The term is read first, because it stops further appends of that leader. */
+    private boolean mayFollowAnotherLeader(RaftServer.Division member, long term) {
+        return member.getInfo().getCurrentTerm() != term
+                || unfinished.stream()
+                        .anyMatch(append ->
+                                append.term() != term && append.member().equals(member));
+    }
+
     private CompletableFuture<AppendEntriesReplyProto> begin(
             AppendEntriesRequestProto request, RaftServer.Division member, boolean overlaps) {
         CompletableFuture<Void> finished = new CompletableFuture<>();
-        Append append = new Append(member, overlaps, finished);
+        Append append = new Append(member, request.getLeaderTerm(), overlaps, finished);
         unfinished.add(append);
         CompletableFuture<AppendEntriesReplyProto> reply;
         try {

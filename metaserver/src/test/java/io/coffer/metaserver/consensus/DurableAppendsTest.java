@@ -3,6 +3,7 @@ package io.coffer.metaserver.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -98,6 +99,41 @@ final class DurableAppendsTest {
         }
     }
 
+    @Test
+    void commitsNothingWhileReplacingEntriesThatArrivedAtTheSameTime() throws Exception {
+        disk.complete(null);
+        try (RaftServer server = follower()) {
+            server.start();
+            RaftLog log = server.getDivision(group).getRaftLog();
+            server.appendEntriesAsync(entries(0).build()).get(1, TimeUnit.MINUTES);
+            AppendEntriesRequestProto late = entry(1);
+            term = 2;
+            AppendEntriesRequestProto replacing = entry(1);
+            RaftServer guarded = DurableAppends.of((RaftServer) Proxy.newProxyInstance(
+                    RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, (_, method, arguments) -> {
+                        if (replacing.equals(arguments[0])) {
+                            server.appendEntriesAsync(late).get(1, TimeUnit.MINUTES);
+                        }
+                        return method.invoke(server, arguments);
+                    }));
+            try {
+                CompletableFuture<AppendEntriesReplyProto> reply = guarded.appendEntriesAsync(replacing);
+                leaderCommit = 1;
+                guarded.appendEntriesAsync(heartbeat(1).build()).get(1, TimeUnit.MINUTES);
+                assertThat(log.getLastCommittedIndex())
+                        .as("the disk still has the former leader's entry")
+                        .isNegative();
+
+                truncation.complete(null);
+                assertThat(reply.get(1, TimeUnit.MINUTES).getMatchIndex()).isOne();
+                guarded.appendEntriesAsync(heartbeat(1).build()).get(1, TimeUnit.MINUTES);
+                assertThat(log.getLastCommittedIndex()).isOne();
+            } finally {
+                truncation.complete(null);
+            }
+        }
+    }
+
     private static ManagedChannel connect(RaftServer server) {
         return NettyChannelBuilder.forAddress(
                         "127.0.0.1",
@@ -143,13 +179,21 @@ final class DurableAppendsTest {
     }
 
     private void heartbeat(ManagedChannel channel, int previous) throws Exception {
+        send(channel, heartbeat(previous)).get(1, TimeUnit.MINUTES);
+    }
+
+    private AppendEntriesRequestProto.Builder heartbeat(int previous) {
         AppendEntriesRequestProto.Builder request = request();
         request.getPreviousLogBuilder().setTerm(term).setIndex(previous);
-        send(channel, request).get(1, TimeUnit.MINUTES);
+        return request;
     }
 
     /** Sends the entries from the first one, and returns the acknowledged index. */
     private CompletableFuture<Long> append(ManagedChannel channel, int last) {
+        return send(channel, entries(last));
+    }
+
+    private AppendEntriesRequestProto.Builder entries(int last) {
         AppendEntriesRequestProto.Builder request = request();
         for (int index = 0; index <= last; index++) {
             request.addEntriesBuilder()
@@ -158,7 +202,15 @@ final class DurableAppendsTest {
                     .getMetadataEntryBuilder()
                     .setCommitIndex(0);
         }
-        return send(channel, request);
+        return request;
+    }
+
+    /** A request with one entry, which follows one of the first term. */
+    private AppendEntriesRequestProto entry(int index) {
+        AppendEntriesRequestProto.Builder request =
+                request().addEntries(entries(index).getEntries(index));
+        request.getPreviousLogBuilder().setTerm(1).setIndex(index - 1);
+        return request.build();
     }
 
     private static CompletableFuture<Long> send(ManagedChannel channel, AppendEntriesRequestProto.Builder request) {
