@@ -25,7 +25,7 @@ class ClusterMapCacheTest {
 
     private final Random random = new Random(1);
     private final MetadataService metadata =
-            new MetadataService(client, () -> time.now(), () -> random, Duration.ofSeconds(1));
+            new MetadataService(client, () -> time.now(), () -> random, Duration.ofMinutes(1));
     private ClusterMap pushed = ClusterMap.EMPTY;
     private final ClusterMapCache cache = new ClusterMapCache(metadata, () -> time.now(), () -> pushed);
 
