@@ -37,6 +37,8 @@ public final class StoreResources implements AutoCloseable {
         if (writeBufferBytes <= 0 || writeBufferBytes > cacheBytes) {
             throw new IllegalArgumentException("write buffers of " + writeBufferBytes + " in " + cacheBytes + " bytes");
         }
+        // RocksDB's default is one thread for the compactions of all groups.
+        requireBackgroundThreads(Math.max(2, Runtime.getRuntime().availableProcessors() / 2));
         long bodiesBytes = (cacheBytes - writeBufferBytes) / BODIES_SHARE;
         bodies = bodies(bodiesBytes);
         cache = new LRUCache(cacheBytes - bodiesBytes, CACHE_SHARD_BITS, false, INDEX_SHARE);
