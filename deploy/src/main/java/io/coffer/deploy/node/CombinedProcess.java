@@ -6,6 +6,8 @@ import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.RolesConfig;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.observe.TraceSender;
+import io.coffer.deploy.role.GatewayEndpoints;
+import io.coffer.deploy.role.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -68,6 +70,10 @@ public final class CombinedProcess implements RoleProcess {
             CombinedConfig config, ProcessEnvironment environment, BiConsumer<String, RoleProcess> onStarted)
             throws StartException, IOException, InterruptedException {
         requireOneCluster(config);
+        // A metaserver that has joined is needed for a majority, so it must not be stopped by the port of another role.
+        Ports.requireFree(config.process().roles().stream()
+                .flatMap(role -> ports(config, role).stream())
+                .toList());
         CombinedProcess process = new CombinedProcess(config, environment, onStarted);
         try {
             process.startParts();
@@ -76,6 +82,28 @@ public final class CombinedProcess implements RoleProcess {
             process.close();
             throw e;
         }
+    }
+
+    private static List<Ports.Setting> ports(CombinedConfig config, Node.Role role) {
+        return switch (role) {
+            case METASERVER ->
+                List.of(
+                        new Ports.Setting(
+                                "rpc.address", config.metaserver().rpc().address()),
+                        new Ports.Setting(
+                                "raft.address", config.metaserver().raft().address()),
+                        new Ports.Setting(
+                                "metaserver.admin", config.metaserver().admin().address()));
+            case DATASERVER ->
+                List.of(
+                        new Ports.Setting(
+                                "chunks.address", config.dataserver().chunks().address()),
+                        new Ports.Setting(
+                                "dataserver.admin", config.dataserver().admin().address()));
+            case GATEWAY ->
+                GatewayEndpoints.ports(
+                        config.gateway().s3(), "s3.address", config.gateway().admin(), "admin.address");
+        };
     }
 
     private void startParts() throws StartException, InterruptedException {

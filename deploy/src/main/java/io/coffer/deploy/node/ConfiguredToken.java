@@ -24,9 +24,11 @@ final class ConfiguredToken {
 
     /** @throws StartException if the text is not a token */
     static Optional<Invitation> read(NodeConfig config) throws IOException, StartException {
-        String text = text(config);
         try {
+            String text = text(config);
             return text.isBlank() ? Optional.empty() : Optional.of(Invitation.parse(text));
+        } catch (FileNotFoundException e) {
+            throw new StartException("can't read node.token-file: " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
         }

@@ -16,7 +16,6 @@ import io.coffer.gateway.core.http.TlsSource;
 import io.coffer.gateway.feature.domain.DomainWatch;
 import io.coffer.gateway.feature.health.KnownCertificate;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -107,7 +106,13 @@ public final class GatewayEndpoints {
     }
 
     private static List<Listener> ofS3(ServerConfig.S3 config, ServerConfig.Tls tls) {
-        List<Listener> all = new ArrayList<>(List.of(new Listener("--s3", config.address(), tls.enabled())));
+        List<Listener> all = new ArrayList<>(List.of(new Listener("s3.address", config.address(), tls.enabled())));
+        all.addAll(furtherOfS3(config));
+        return all;
+    }
+
+    private static List<Listener> furtherOfS3(ServerConfig.S3 config) {
+        List<Listener> all = new ArrayList<>();
         config.listen().http().ifPresent(address -> all.add(new Listener("s3.listen.http", address, false)));
         config.listen().https().ifPresent(address -> all.add(new Listener("s3.listen.https", address, true)));
         return all;
@@ -128,26 +133,17 @@ public final class GatewayEndpoints {
         if (hasHttps(config, tls)) {
             Certificates.requireReadable(tls);
         }
-        List<Listener> all = new ArrayList<>(ofS3(config, tls));
-        all.addAll(ofSites(config));
-        all.add(new Listener("--admin", admin.address(), tls.enabled()));
-        probe(all);
+        Ports.requireFree(ports(config, "--s3", admin, "--admin"));
     }
 
-    private static void probe(List<Listener> all) throws StartException {
-        if (all.isEmpty()) {
-            return;
-        }
-        Listener first = all.getFirst();
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.bind(first.address.resolve());
-            probe(all.subList(1, all.size()));
-        } catch (IOException e) {
-            throw new StartException(
-                    "can't listen on " + first.address + ": " + e.getMessage() + "; " + first.key
-                            + " names another address",
-                    e);
-        }
+    /** All listening addresses. The two main ones are named by an option or by a setting, depending on the command. */
+    public static List<Ports.Setting> ports(
+            ServerConfig.S3 config, String s3Key, ServerConfig.Admin admin, String adminKey) {
+        List<Ports.Setting> all = new ArrayList<>(List.of(new Ports.Setting(s3Key, config.address())));
+        Stream.concat(furtherOfS3(config).stream(), ofSites(config).stream())
+                .forEach(listener -> all.add(new Ports.Setting(listener.key, listener.address)));
+        all.add(new Ports.Setting(adminKey, admin.address()));
+        return all;
     }
 
     private static HttpServer listen(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.coffer.deploy.cli.admin.AdminClient;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,6 +65,11 @@ final class CombinedProcessTest {
                     .doesNotContain("S3");
             assertThat(ended).isFalse();
             cluster.stop();
+
+            try (ServerSocket taken = new ServerSocket()) {
+                taken.bind(cluster.s3Address().resolve());
+                assertThatThrownBy(cluster::startCombined).hasMessageContaining("; s3.address names another address");
+            }
 
             Files.move(directory.resolve("meta"), directory.resolve("elsewhere"));
             assertThatThrownBy(cluster::startCombined).hasMessageContaining("correct metaserver.directory");

@@ -234,6 +234,10 @@ final class SmallCluster implements AutoCloseable {
         s3Address = new HostPort(host, free().port());
     }
 
+    HostPort s3Address() {
+        return s3Address;
+    }
+
     List<HostPort> addresses() {
         return List.of(rpc, chunks, s3Address);
     }

@@ -1,0 +1,32 @@
+package io.coffer.deploy.role;
+
+import io.coffer.common.config.HostPort;
+import io.coffer.deploy.config.StartException;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.util.List;
+
+/** Checks the listening addresses of a process before it changes anything. */
+public final class Ports {
+    private Ports() {}
+
+    /** An address, with the setting or option that names it. */
+    public record Setting(String key, HostPort address) {}
+
+    /** Finds out whether all ports could be opened now, one beside the other. */
+    public static void requireFree(List<Setting> all) throws StartException {
+        if (all.isEmpty()) {
+            return;
+        }
+        Setting first = all.getFirst();
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(first.address.resolve());
+            requireFree(all.subList(1, all.size()));
+        } catch (IOException e) {
+            throw new StartException(
+                    "can't listen on " + first.address + ": " + e.getMessage() + "; " + first.key
+                            + " names another address",
+                    e);
+        }
+    }
+}
