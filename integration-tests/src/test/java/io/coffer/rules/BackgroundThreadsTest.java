@@ -52,7 +52,8 @@ final class BackgroundThreadsTest {
                         "Disks",
                         "KernelProbe",
                         "Rehearsal",
-                        "ServerCommand");
+                        "ServerCommand",
+                        "ServiceStatus");
     }
 
     @Test

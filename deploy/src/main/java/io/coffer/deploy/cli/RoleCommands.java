@@ -17,6 +17,7 @@ import io.coffer.deploy.node.ProcessEnvironment;
 import io.coffer.deploy.node.RemovedNodeExit;
 import io.coffer.deploy.node.RoleProcess;
 import io.coffer.deploy.observe.ProcessLog;
+import io.coffer.deploy.observe.ServiceStatus;
 import java.io.File;
 import java.io.IOException;
 import java.util.Map;
@@ -78,6 +79,7 @@ public final class RoleCommands {
             }
             RemovedNodeExit removal = new RemovedNodeExit(() -> System.exit(RemovedNodeExit.EXIT_CODE));
             ProcessLog.logResources();
+            ServiceStatus.PROCESS.starting();
             try (StopSignal signal = StopSignal.listen(() -> removal.isTold() ? RemovedNodeExit.EXIT_CODE : DONE)) {
                 P process = start(config, new ProcessEnvironment(environment, WallClock.SYSTEM, removal));
                 signal.ends(process::close);
@@ -85,6 +87,7 @@ public final class RoleCommands {
                         .ifPresent(address ->
                                 LoggerFactory.getLogger(RoleCommands.class).info("console: {}/", address));
                 System.out.println("ready: " + process.endpoints());
+                ServiceStatus.PROCESS.ready(process.endpoints());
                 if (file != null) {
                     follow(file, config, process);
                 }

@@ -10,6 +10,7 @@ import io.coffer.deploy.config.SecretVariable;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.observe.ProcessLog;
+import io.coffer.deploy.observe.ServiceStatus;
 import io.coffer.deploy.single.AcceptedLosses;
 import io.coffer.deploy.single.CofferServer;
 import java.io.File;
@@ -105,6 +106,7 @@ public final class ServerCommand implements Callable<Integer> {
             return WRONG_USAGE;
         }
         ProcessLog.logResources();
+        ServiceStatus.PROCESS.starting();
         try (StopSignal signal = StopSignal.listen(() -> DONE)) {
             return serve(config, environment, signal);
         } catch (StartException e) {
@@ -128,6 +130,7 @@ public final class ServerCommand implements Callable<Integer> {
         server.awaitFirstComparison(FIRST_COMPARISON);
         LOG.info("console: {}/", server.admin());
         System.out.println("ready: " + server.describeEndpoints());
+        ServiceStatus.PROCESS.ready(server.describeEndpoints());
         Optional<AddedDisks> added = Optional.ofNullable(file)
                 .map(name -> new AddedDisks(
                         name, config.directories(), () -> config(environment).directories()));

@@ -1,6 +1,7 @@
 package io.coffer.deploy.cli;
 
 import io.coffer.common.concurrent.Threads;
+import io.coffer.deploy.observe.ServiceStatus;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.IntSupplier;
@@ -34,6 +35,7 @@ public final class StopSignal implements AutoCloseable {
     }
 
     private void stop() {
+        ServiceStatus.PROCESS.stopping();
         Runnable started = server;
         boolean ended = started == null || endsInTime(started);
         Runtime.getRuntime().halt(ended ? exitCode.getAsInt() : FAILED);

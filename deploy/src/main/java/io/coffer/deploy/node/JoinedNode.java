@@ -27,6 +27,7 @@ import io.coffer.common.time.WallClock;
 import io.coffer.deploy.config.NodeConfig;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.ServiceStatus;
 import io.coffer.deploy.role.CloseStack;
 import io.coffer.deploy.role.GatewayRole;
 import io.coffer.deploy.role.RoleContext;
@@ -131,7 +132,7 @@ final class JoinedNode implements AutoCloseable {
                             ? ", or set 'initialize: true' if it is the first metaserver of a new cluster"
                             : ""));
         }
-        try {
+        try (ServiceStatus.Wait _ = ServiceStatus.PROCESS.waitForPeers("can't join yet: no metaserver answers")) {
             return new JoinClient(keys, clock, Ticker.SYSTEM, random, PAUSE)
                     .join(invitation.get(), config.metaservers(), applicant, PATIENCE);
         } catch (JoinException e) {

@@ -1,6 +1,7 @@
 package io.coffer.deploy.node;
 
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.ServiceStatus;
 import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -26,17 +27,21 @@ final class StartupRetry {
 
     /** @param failure the message if the step does not succeed in time */
     static <T> T until(String failure, Attempt<T> attempt) throws StartException, InterruptedException {
-        return untilTimeout(attempt).orElseThrow(() -> new StartException(failure));
+        try (ServiceStatus.Wait _ = ServiceStatus.PROCESS.waitForPeers(failure)) {
+            return untilTimeout(attempt).orElseThrow(() -> new StartException(failure));
+        }
     }
 
     /** @param failure the message that is logged periodically until the step succeeds */
     static <T> T indefinitely(String failure, Attempt<T> attempt) throws StartException, InterruptedException {
-        Optional<T> found = untilTimeout(attempt);
-        while (found.isEmpty()) {
-            LOG.warn("{}", failure);
-            found = untilTimeout(attempt);
+        try (ServiceStatus.Wait _ = ServiceStatus.PROCESS.waitForPeers(failure)) {
+            Optional<T> found = untilTimeout(attempt);
+            while (found.isEmpty()) {
+                LOG.warn("{}", failure);
+                found = untilTimeout(attempt);
+            }
+            return found.get();
         }
-        return found.get();
     }
 
     private static <T> Optional<T> untilTimeout(Attempt<T> attempt) throws StartException, InterruptedException {

@@ -1,5 +1,5 @@
 /**
- * The metrics registry, logs and traces of a process.
+ * The metrics registry, logs and traces of a process, and its reports to systemd.
  */
 @NullMarked
 package io.coffer.deploy.observe;
