@@ -63,7 +63,7 @@ public final class Coffer implements Callable<Integer> {
                 .execute(args);
     }
 
-    private static CommandLine commands(String... args) {
+    static CommandLine commands(String... args) {
         CommandLine coffer = new CommandLine(new Coffer());
         if (args.length > 0 && args[0].equals("admin")) {
             return coffer.addSubcommand(new AdminCommand().commandLine(Arrays.copyOfRange(args, 1, args.length)));

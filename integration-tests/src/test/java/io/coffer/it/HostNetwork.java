@@ -101,7 +101,8 @@ public final class HostNetwork implements Hosts {
         return Stream.concat(first.stream(), Stream.of(more)).toList();
     }
 
-    private String namespace(int host) {
+    /** The name of a host's network namespace. */
+    public String namespace(int host) {
         return name + "-" + host;
     }
 

@@ -1,10 +1,11 @@
 package io.coffer.it.release;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.coffer.rules.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -14,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A release archive unpacked in a directory, and a {@code PATH} with the few tools that its launcher needs: there is no Java in it. */
-record Release(Path home, Path path) {
+public record Release(Path home, Path path) {
     private static final List<String> TOOLS = List.of("dirname", "readlink");
 
     /** Unpacks the archive; skips the test, and says why, where none was made. */
@@ -29,14 +30,24 @@ record Release(Path home, Path path) {
         return new Release(directory.resolve("coffer"), path);
     }
 
-    static Path assumeArchive() {
-        Path archive = Checkout.directory().resolve("deploy/target/coffer-release.tar.gz");
-        boolean there = Files.exists(archive);
-        if (!there) {
-            System.out.println("Skipped, because there is no " + archive.getFileName() + " (.ci/image makes it)");
+    static Path assumeArchive() throws IOException {
+        return assumeBuilt("coffer-release.tar.gz");
+    }
+
+    public static Path assumeDeb() throws IOException {
+        return assumeBuilt("coffer_*.deb");
+    }
+
+    /** The file of the release build with such a name; skips the test, and says why, where there is none. */
+    static Path assumeBuilt(String glob) throws IOException {
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(Checkout.directory().resolve("deploy/target"), glob)) {
+            for (Path file : files) {
+                return file;
+            }
         }
-        assumeTrue(there, "there is no release archive");
-        return archive;
+        System.out.println("Skipped, because there is no " + glob + " (.ci/image makes it)");
+        return abort("there is no " + glob);
     }
 
     /** A command with {@code bin/coffer}, in an environment of its own. */

@@ -1,0 +1,67 @@
+package io.coffer.deploy;
+
+import java.util.stream.Collectors;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi;
+
+/** Prints the manual page or the Bash completion of the packages, both made from the commands' own descriptions. It runs only in the build. */
+final class ShellHelp {
+    /** Fits a terminal of 80 columns after the page's indentation. */
+    private static final int WIDTH = 70;
+
+    private ShellHelp() {}
+
+    /** Needs {@code completion}, or {@code manual} and the date of the page. */
+    public static void main(String[] args) {
+        CommandLine coffer = Coffer.commands();
+        System.out.print(
+                args[0].equals("completion") ? AutoComplete.bash("coffer", coffer) : head(args[1]) + sections(coffer));
+    }
+
+    private static String head(String date) {
+        return """
+            .TH COFFER 1 %s "%s" "Coffer"
+            .SH NAME
+            coffer \\- object store with the Amazon S3 API
+            .SH SYNOPSIS
+            .B coffer
+            .I COMMAND
+            .RI [ OPTION ]...
+            .SH DESCRIPTION
+            This command runs the servers of Coffer and administers them.
+            The full manual begins at
+            .IR /opt/coffer/docs/README.md .
+            .SH FILES
+            .TP
+            .I /etc/coffer
+            The configuration of the services.
+            .TP
+            .I /var/lib/coffer
+            Their keys, metadata and data.
+            .SH EXIT STATUS
+            0 for success, 1 for failure and 2 for wrong usage, unless a command lists its own.
+            .SH COMMANDS
+            """.formatted(date, new Version().getVersion()[0]);
+    }
+
+    private static String sections(CommandLine command) {
+        String usage = command.setUsageHelpWidth(WIDTH).getUsageMessage(Ansi.OFF);
+        return ".SS " + escaped(command.getCommandSpec().qualifiedName()) + "\n.nf\n"
+                + usage.lines().map(line -> "\\&" + escaped(line) + "\n").collect(Collectors.joining())
+                + ".fi\n"
+                + command.getSubcommands().values().stream()
+                        .distinct()
+                        .map(ShellHelp::sections)
+                        .collect(Collectors.joining());
+    }
+
+    private static String escaped(String text) {
+        return text.replace("\\", "\\e")
+                .replace("-", "\\-")
+                .replace("'", "\\(aq")
+                .codePoints()
+                .mapToObj(letter -> letter < 128 ? Character.toString(letter) : "\\[u%04X]".formatted(letter))
+                .collect(Collectors.joining());
+    }
+}

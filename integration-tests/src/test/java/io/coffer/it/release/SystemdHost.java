@@ -1,0 +1,210 @@
+package io.coffer.it.release;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.coffer.it.HostNetwork;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+
+/**
+ * A freshly installed Debian without Java, booted with its own systemd in a container of {@code systemd-nspawn}. It reaches no network but the one
+ * that it is plugged into. Commands may run in several threads.
+ */
+public final class SystemdHost implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+    private final Path directory;
+    private final List<String> options;
+    private final Thread atExit = new Thread(this::signalShutdown);
+    private volatile Process container;
+    private volatile long init;
+
+    /** The exit code of a script, and its standard output and standard error together. */
+    public record Result(int code, String output) {}
+
+    private SystemdHost(Path parent, String name, String network, Map<String, Path> mounts)
+            throws IOException, InterruptedException {
+        directory = Files.createDirectory(parent.resolve(name));
+        options = new ArrayList<>(List.of("--machine=" + name, network));
+        mounts.forEach((inside, outside) -> options.add("--bind=" + outside + ":" + inside));
+        Path etc = Files.createDirectories(directory.resolve("changes/etc"));
+        Files.writeString(etc.resolve("hostname"), name + "\n");
+        Files.writeString(etc.resolve("hosts"), "127.0.0.1 localhost\n");
+        Files.writeString(etc.resolve("resolv.conf"), "");
+        start();
+        Runtime.getRuntime().addShutdownHook(atExit);
+    }
+
+    /** Skips the test, and says why, where no host can be booted. */
+    public static void assumePossible() {
+        assumeTrue("root".equals(System.getProperty("user.name")), "containers need root");
+        Stream.of("systemd-nspawn", "debootstrap", "nsenter").forEach(SystemdHost::assumeInstalled);
+    }
+
+    static void assumeInstalled(String tool) {
+        assumeTrue(
+                Stream.of(PATH.split(":")).anyMatch(directory -> Files.isExecutable(Path.of(directory, tool))),
+                tool + " is not installed");
+    }
+
+    /** Boots a host that has only its loopback interface. Its files are kept below {@code parent}. */
+    public static SystemdHost boot(Path parent, String name) throws IOException, InterruptedException {
+        assumePossible();
+        return new SystemdHost(parent, name, "--private-network", Map.of());
+    }
+
+    /**
+     * Boots one of the hosts of a network. No name resolves until it is added to {@code /etc/hosts}.
+     *
+     * @param mounts directories or mounted disks of this machine, by their paths in the host
+     */
+    public static SystemdHost boot(Path parent, String name, HostNetwork network, int number, Map<String, Path> mounts)
+            throws IOException, InterruptedException {
+        assumePossible();
+        return new SystemdHost(
+                parent, name, "--network-namespace-path=/run/netns/" + network.namespace(number), mounts);
+    }
+
+    private void start() throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("unshare", "--mount", "sh", "-c", bootScript(), "boot"));
+        command.addAll(List.of(DebianTree.get().toString(), directory.toString()));
+        command.addAll(options);
+        Path log = directory.resolve("console.log");
+        container = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            Awaitility.await("the boot of " + directory.getFileName())
+                    .atMost(TIMEOUT)
+                    .until(() -> !container.isAlive() || findInit().isPresent());
+            init = findInit().orElseThrow(() -> new IOException("the host did not boot"));
+            // A failed unit makes the system "degraded", which is for the test to judge.
+            attempt("systemctl is-system-running --wait");
+        } catch (IOException | RuntimeException e) {
+            shutDown();
+            throw new IOException(e.getMessage() + ": " + Files.readString(log), e);
+        }
+    }
+
+    private static String bootScript() throws IOException {
+        try (InputStream script = Objects.requireNonNull(SystemdHost.class.getResourceAsStream("boot"))) {
+            return new String(script.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    /** The process of systemd, once it takes commands. */
+    private Optional<Long> findInit() {
+        return container
+                .children()
+                .flatMap(ProcessHandle::children)
+                .filter(process -> process.info().command().orElse("").endsWith("/systemd"))
+                .map(ProcessHandle::pid)
+                .filter(pid -> Files.exists(Path.of("/proc/" + pid + "/root/run/dbus/system_bus_socket")))
+                .findFirst();
+    }
+
+    /** The words before a command of this machine that make it run in the host, as root in {@code /root}. */
+    public List<String> enter() {
+        return List.of(
+                "nsenter",
+                "--target=" + init,
+                "--mount",
+                "--uts",
+                "--ipc",
+                "--net",
+                "--pid",
+                "--root",
+                "env",
+                "--ignore-environment",
+                "--chdir=/root",
+                "HOME=/root",
+                "PATH=" + PATH);
+    }
+
+    /** Runs a script with {@code bash -e} and returns its output. Fails with that output and the end of the journal if the script fails. */
+    public String sh(String script) throws IOException, InterruptedException {
+        Result result = attempt(script);
+        if (result.code() != 0) {
+            throw new AssertionError("exit code %d of:%n%s%n%s%nThe journal:%n%s"
+                    .formatted(
+                            result.code(),
+                            script,
+                            result.output(),
+                            attempt("journalctl --lines=60").output()));
+        }
+        return result.output();
+    }
+
+    /** Runs a script that may fail. */
+    public Result attempt(String script) throws IOException, InterruptedException {
+        return run(script, Path.of("/dev/null"));
+    }
+
+    /** Copies a file of this machine into the host. */
+    public void copy(Path file, String target) throws IOException, InterruptedException {
+        Result result = run("cat > '" + target + "'", file);
+        if (result.code() != 0) {
+            throw new IOException(result.output());
+        }
+    }
+
+    /** Installs the Debian package of this build, and returns the output of that. Skips the test where none was made. */
+    public String install() throws IOException, InterruptedException {
+        copy(Release.assumeDeb(), "coffer.deb");
+        return sh("dpkg --install coffer.deb");
+    }
+
+    private Result run(String script, Path input) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(enter());
+        command.addAll(List.of("bash", "-e", "-o", "pipefail", "-c", script));
+        Path output = Files.createTempFile(directory, "output", ".log");
+        Process process = new ProcessBuilder(command)
+                .redirectInput(input.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        if (!process.waitFor(TIMEOUT)) {
+            process.destroyForcibly();
+            throw new IOException("no end of:\n" + script + "\n" + Files.readString(output));
+        }
+        return new Result(process.exitValue(), new String(Files.readAllBytes(output), StandardCharsets.UTF_8));
+    }
+
+    /** Shuts the host down in good order, and returns when it has booted again. */
+    public void reboot() throws IOException, InterruptedException {
+        shutDown();
+        start();
+    }
+
+    private void signalShutdown() {
+        container.destroy();
+    }
+
+    private void shutDown() throws InterruptedException {
+        signalShutdown();
+        if (!container.waitFor(TIMEOUT)) {
+            container.descendants().forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        Runtime.getRuntime().removeShutdownHook(atExit);
+        // Its services need no orderly end, and the end of systemd ends every process of the host.
+        ProcessHandle.of(init).filter(_ -> container.isAlive()).ifPresent(ProcessHandle::destroyForcibly);
+        container.waitFor(TIMEOUT);
+    }
+}
