@@ -53,6 +53,7 @@ export function Upgrade() {
         </Section>
         <Check />
       </SimpleGrid>
+      <Restarts />
       {data && !isSingle(data.nodes) && (
         <DataTable
           label={t.nodes}
@@ -112,6 +113,36 @@ function Check() {
           </>
         )}
       </Loaded>
+    </Section>
+  );
+}
+
+function Restarts() {
+  const restarts = useAdmin("get", "/v1/upgrade/restarts", {}, { refetchInterval: 5000 });
+  return (
+    <Section title={t.restarts}>
+      <Text size="sm" c="dimmed">
+        {t.restartsText}
+      </Text>
+      <DataTable
+        label={t.restarts}
+        rows={rowsOf(restarts, (answer) => answer.items)}
+        rowKey={(row) => row.host}
+        empty={<Empty icon={Server} title={t.noNodes} />}
+        columns={[
+          { title: t.host, cell: (row) => <Name>{row.host}</Name> },
+          {
+            title: t.restart,
+            cell: ({ restart }) => (
+              <State tone={restart === "NOW" ? "good" : "warning"}>
+                {restart === "NOW" ? t.restartNow : restart === "WAIT" ? t.restartWait : t.restartNever}
+              </State>
+            ),
+          },
+          { title: t.restartReasons, cell: (row) => <Remarks remarks={row.reasons} /> },
+        ]}
+      />
+      <Snippet label={t.restarts} text="coffer admin upgrade next" />
     </Section>
   );
 }

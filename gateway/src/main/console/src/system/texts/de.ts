@@ -36,6 +36,15 @@ export const de: typeof en = {
   role: "Rolle",
   up: "Läuft",
   down: "Ausgefallen",
+  restarts: "Neustarts",
+  restartsText:
+    "Starten Sie immer nur einen Host neu, und warten Sie, bis er bereit ist, bevor Sie den nächsten wählen.",
+  host: "Host",
+  restart: "Neustart",
+  restartNow: "Jetzt möglich",
+  restartWait: "Warten",
+  restartNever: "Nicht entbehrlich",
+  restartReasons: "Gründe",
   knownVersions: "Bekannte Versionen",
 
   job: "Job",

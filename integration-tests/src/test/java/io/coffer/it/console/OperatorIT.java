@@ -143,6 +143,7 @@ class OperatorIT {
 
         console.link("Upgrade").click();
         assertThat(console.text("No upgrade is pending")).isVisible();
+        assertThat(console.text("Cannot be spared")).isVisible();
         console.assertAccessible();
     }
 

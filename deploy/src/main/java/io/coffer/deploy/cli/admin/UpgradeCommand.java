@@ -1,11 +1,15 @@
 package io.coffer.deploy.cli.admin;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.unit.Durations;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -19,6 +23,12 @@ import tools.jackson.databind.node.ObjectNode;
         synopsisSubcommandLabel = "COMMAND")
 final class UpgradeCommand extends Noun {
     private static final Map<String, List<String>> TABLES = Map.of("nodes", List.of("node", "role", "state", "knows"));
+    private static final int MUST_WAIT = 3;
+    private static final int CANNOT_BE_SPARED = 4;
+    private static final Duration POLL = Duration.ofSeconds(1);
+
+    /** The codes of failures that pass: the server is unreachable, or the metadata have no leader. */
+    private static final Set<String> PASSING = Set.of("", "ServiceUnavailable", "SlowDown");
 
     @Command(
             name = "check",
@@ -76,6 +86,94 @@ final class UpgradeCommand extends Noun {
                     + " 'coffer admin metaserver list' to answer while one restarts");
         }
         return check.put("ready", obstacles.isEmpty());
+    }
+
+    @Command(
+            name = "next",
+            description =
+                    "Tell which hosts may be restarted now, and why the others may not. The exit code is 0 if one may, 3 if you have to wait, and 4 if the cluster has too few other hosts ever to spare one.",
+            mixinStandardHelpOptions = true)
+    int next(
+            @Parameters(
+                            paramLabel = "HOST",
+                            arity = "0..1",
+                            defaultValue = "",
+                            description = "Only this host: its location, the last part of that, or one of its nodes.")
+                    String host,
+            @Option(
+                            names = "--node",
+                            paramLabel = "NODE",
+                            defaultValue = "",
+                            description = "Only this node, if it runs as a process of its own.")
+                    String node,
+            @Option(
+                            names = "--wait",
+                            paramLabel = "DURATION",
+                            defaultValue = "0s",
+                            description = "The longest time to wait until a restart is possible, such as 30min.")
+                    String wait)
+            throws AdminFailure, InterruptedException {
+        Duration patience;
+        try {
+            patience = Durations.parse(wait);
+        } catch (IllegalArgumentException e) {
+            throw misuse("--wait: " + e.getMessage());
+        }
+        JsonNode hosts = awaitRestart(given("host", host, "node", node), patience);
+        admin.print(hosts, List.of("host", "restart", "nodes"));
+        if (!admin.printsJson()) {
+            reasons(hosts).forEach(admin::print);
+        }
+        return exitCode(hosts);
+    }
+
+    private JsonNode awaitRestart(Map<String, Object> parameters, Duration patience)
+            throws AdminFailure, InterruptedException {
+        long began = System.nanoTime();
+        List<String> told = List.of();
+        try (AdminClient client = admin.client()) {
+            while (true) {
+                boolean last = Duration.ofNanos(System.nanoTime() - began).compareTo(patience) >= 0;
+                List<String> reasons;
+                try {
+                    JsonNode hosts =
+                            client.getWith(parameters, "upgrade", "restarts").path("items");
+                    if (last || exitCode(hosts) != MUST_WAIT) {
+                        return hosts;
+                    }
+                    reasons = reasons(hosts);
+                } catch (AdminFailure e) {
+                    if (e.code().equals("NoSuchPath")) {
+                        throw new AdminFailure("this server's release cannot tell: ask one that is upgraded, or wait"
+                                + " until 'coffer admin status' shows the redundancy WHOLE");
+                    }
+                    if (last || !PASSING.contains(e.code())) {
+                        throw e;
+                    }
+                    reasons = List.of(String.valueOf(e.getMessage()));
+                }
+                if (!reasons.equals(told)) {
+                    reasons.forEach(reason -> System.err.println("waiting: " + reason));
+                    told = reasons;
+                }
+                Thread.sleep(POLL);
+            }
+        }
+    }
+
+    private static List<String> reasons(JsonNode hosts) {
+        return hosts.valueStream()
+                .flatMap(host -> host.path("reasons")
+                        .valueStream()
+                        .map(reason -> Table.text("host", host.path("host")) + ": " + Table.text("reason", reason)))
+                .toList();
+    }
+
+    private static int exitCode(JsonNode hosts) {
+        List<String> verdicts = hosts.valueStream()
+                .map(host -> host.path("restart").asString(""))
+                .toList();
+        return verdicts.contains("NOW") ? 0 : verdicts.contains("WAIT") ? MUST_WAIT : CANNOT_BE_SPARED;
     }
 
     @Command(

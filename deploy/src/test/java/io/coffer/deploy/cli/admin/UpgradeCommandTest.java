@@ -1,8 +1,11 @@
 package io.coffer.deploy.cli.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.cluster.KnownVersions;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class UpgradeCommandTest extends AdminCommandFixture {
@@ -66,6 +69,44 @@ final class UpgradeCommandTest extends AdminCommandFixture {
         answers.put("GET /v1/status", "{\"ready\":true,\"unfinishedUpgrade\":\"finish it\"}");
         assertThat(run("status")).isZero();
         assertThat(out.toString()).endsWith("unfinishedUpgrade  finish it\n");
+    }
+
+    private void restart(String query, String verdict) {
+        answers.put("GET /v1/upgrade/restarts" + query, """
+                {"items":[{"host":"s/r/h1","nodes":["a","b"],"restart":"%s","reasons":["c is down"]}]}""".formatted(verdict));
+    }
+
+    @Test
+    void theExitCodeTellsWhetherAHostMayBeRestarted() {
+        restart("", "WAIT");
+        assertThat(run("upgrade", "next")).isEqualTo(3);
+        assertThat(out.toString()).isEqualTo("HOST    RESTART  NODES\ns/r/h1  WAIT     a,b\ns/r/h1: c is down\n");
+        restart("?node=a", "NOW");
+        assertThat(run("upgrade", "next", "--node", "a")).isZero();
+        restart("?host=h1", "NEVER");
+        out.getBuffer().setLength(0);
+        assertThat(run("upgrade", "next", "h1", "--wait", "1h", "--json")).isEqualTo(4);
+        assertThat(out.toString()).startsWith("[{\"host\"").hasLineCount(1);
+        assertThat(run("upgrade", "next", "--wait", "soon")).isEqualTo(2);
+    }
+
+    @Test
+    void theWaitOutlastsPassingFailuresButNotAWrongName() {
+        String request = "GET /v1/upgrade/restarts?host=h1";
+        restart("?host=h1", "WAIT");
+        assertThat(run("upgrade", "next", "h1", "--wait", "1s")).isEqualTo(3);
+
+        answers.put(request, "!{\"error\":{\"code\":\"ServiceUnavailable\",\"message\":\"no leader\"}}");
+        requests.clear();
+        CompletableFuture<Integer> waiting =
+                CompletableFuture.supplyAsync(() -> run("upgrade", "next", "h1", "--wait", "1h"));
+        await().atMost(Duration.ofMinutes(1)).until(() -> requests.size() > 1);
+        restart("?host=h1", "NOW");
+        assertThat(waiting.join()).isZero();
+
+        answers.put(request, "!{\"error\":{\"code\":\"NoSuchHost\",\"message\":\"no h1\"}}");
+        assertThat(run("upgrade", "next", "h1", "--wait", "1h")).isEqualTo(1);
+        assertThat(err.toString()).isEqualTo("no h1");
     }
 
     @Test

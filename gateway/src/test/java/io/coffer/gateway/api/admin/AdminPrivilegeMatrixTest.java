@@ -295,6 +295,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FO        POST jobs/lifecycle/resume
             FOR       GET upgrade
             FOR       GET upgrade/check
+            FOR       GET upgrade/restarts
             FO        POST upgrade/finish
             """;
 

@@ -34,6 +34,7 @@ public final class ClusterRoutes {
                         new VerificationOperations(parts.verifier()).routes(),
                         backups(backups),
                         jobs(new JobOperations(parts)),
+                        new RestartOperations(parts).routes(),
                         upgrades(new UpgradeOperations(parts.metadata(), parts.copied(), parts.health()::backups)))
                 .flatMap(List::stream)
                 .toList();

@@ -50,7 +50,7 @@ final class MaintenanceOperations {
         }
         List<String> harms = force
                 ? List.of()
-                : new NodeAbsence(map, node).harms(parts.protections().configured());
+                : new NodeAbsence(map, List.of(node)).harms(parts.protections().configured());
         if (!harms.isEmpty()) {
             throw new AdminException(
                     409,

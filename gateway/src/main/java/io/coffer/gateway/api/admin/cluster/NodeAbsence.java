@@ -7,6 +7,7 @@ import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.RepairStatus;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.NodeId;
 import io.coffer.gateway.store.placement.VolumePlacement;
 import java.util.List;
 import java.util.Set;
@@ -15,26 +16,37 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The effects on clients if one node is down, together with all nodes that are in maintenance. */
+/** The effects on clients if some nodes of one host are down, together with all nodes that are in maintenance. */
 final class NodeAbsence {
-    private final Node node;
+    private final List<Node> nodes;
+    private final Set<NodeId> ids;
     private final ClusterMap with;
     private final ClusterMap without;
 
-    NodeAbsence(ClusterMap map, Node node) {
-        this.node = node;
-        this.with = map.with(node.withState(Node.State.UP));
+    NodeAbsence(ClusterMap map, List<Node> nodes) {
+        this.nodes = nodes;
+        this.ids = nodes.stream().map(Node::id).collect(Collectors.toSet());
+        ClusterMap more = map;
         ClusterMap less = map;
         for (Node other : map.nodes().values()) {
-            if (other.equals(node) || other.isInMaintenance()) {
+            if (ids.contains(other.id())) {
+                more = more.with(other.withState(Node.State.UP));
+            }
+            if (ids.contains(other.id()) || other.isInMaintenance()) {
                 less = less.with(other.withState(Node.State.DOWN));
             }
         }
+        this.with = more;
         this.without = less;
     }
 
+    /** The map as it would be meanwhile. */
+    ClusterMap without() {
+        return without;
+    }
+
     /**
-     * Describes each kind of request that would fail. Failures in which the node has no part are left out.
+     * Describes each kind of request that would fail. Failures in which the nodes have no part are left out.
      *
      * @param configured the name of the configured protection policy
      */
@@ -42,7 +54,7 @@ final class NodeAbsence {
         List<Volume> own = with.volumes().values().stream()
                 .filter(volume -> volume.usedDisks()
                         .map(with.disks()::get)
-                        .anyMatch(disk -> disk != null && disk.node().equals(node.id())))
+                        .anyMatch(disk -> disk != null && ids.contains(disk.node())))
                 .toList();
         return Stream.of(unreadable(own), unwritable(own, configured), withoutMajority())
                 .flatMap(Function.identity())
@@ -79,11 +91,11 @@ final class NodeAbsence {
                 .map(this::shortage);
     }
 
-    /** Under a scheme for each site, the numbers are those of the node's site. */
+    /** Under a scheme for each site, the numbers are those of the nodes' site. */
     private String shortage(VolumeKind kind) {
         List<VolumeKind> parts = kind.parts();
         int own = IntStream.range(0, parts.size())
-                .filter(part -> parts.get(part).sites().include(node))
+                .filter(part -> parts.get(part).sites().include(nodes.getFirst()))
                 .findFirst()
                 .orElse(0);
         VolumeKind part = parts.get(own);
@@ -122,7 +134,8 @@ final class NodeAbsence {
         List<MetadataGroup> stopped = without.groups().values().stream()
                 // During a move, the old or the new members may be the ones that vote.
                 .flatMap(moving -> Stream.of(moving, moving.afterMove())
-                        .filter(group -> group.members().contains(node.id()) && voters(group) < majority(group))
+                        .filter(group ->
+                                group.members().stream().anyMatch(ids::contains) && voters(group) < majority(group))
                         .limit(1))
                 .toList();
         return stopped.stream()
@@ -138,7 +151,7 @@ final class NodeAbsence {
                                         voters(first)));
     }
 
-    private static int majority(MetadataGroup group) {
+    static int majority(MetadataGroup group) {
         return group.members().size() / 2 + 1;
     }
 

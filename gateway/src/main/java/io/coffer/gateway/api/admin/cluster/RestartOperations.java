@@ -1,0 +1,103 @@
+package io.coffer.gateway.api.admin.cluster;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.FailureDomain;
+import io.coffer.common.cluster.FailureDomains;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.core.error.RequestException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Tells which hosts may be restarted now. A host consists of all nodes that have the same location. Thread-safe. */
+final class RestartOperations {
+    private final AdminParts parts;
+
+    RestartOperations(AdminParts parts) {
+        this.parts = parts;
+    }
+
+    record ListedRestart(
+            @Meaning("The location of the nodes.") String host,
+            @Meaning("The nodes that stop together.") List<String> nodes,
+
+            @Meaning(
+                    "NOW if the cluster can spare them, WAIT until other nodes have returned or caught up, or NEVER if it has too few other nodes.")
+            String restart,
+
+            @Meaning("A sentence for each reason.") List<String> reasons) {}
+
+    List<Route> routes() {
+        return List.of(Route.route(
+                        "ListRestarts",
+                        "GET upgrade/restarts",
+                        Access.READ_ONLY,
+                        "Tells for each host whether the cluster can spare it now. Each answer assumes that no other host is stopped.")
+                .query(
+                        Field.name("host", "Only this host: its location, the last part of that, or one of its nodes."),
+                        Field.name("node", "Only this node, without the other nodes of its host."))
+                .lists(ListedRestart.class, this::list));
+    }
+
+    private Page<ListedRestart> list(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        ClusterMap map =
+                parts.metadata().query(new ClusterQuery.GetClusterMap()).map();
+        List<List<Node>> chosen = choose(map, request.parameter("host"), request.parameter("node"));
+        Set<GroupId> silent = parts.metadata().silent(map.groups().keySet());
+        String configured = parts.protections().configured();
+        return Page.all(chosen.stream()
+                .map(nodes -> {
+                    RestartCheck.Result result = RestartCheck.of(map, nodes, silent, configured);
+                    return new ListedRestart(
+                            host(nodes.getFirst()),
+                            nodes.stream().map(Node::label).sorted().toList(),
+                            result.verdict().name(),
+                            result.reasons());
+                })
+                .toList());
+    }
+
+    private static List<List<Node>> choose(ClusterMap map, String host, String node) throws AdminException {
+        if (!node.isEmpty()) {
+            if (!host.isEmpty()) {
+                throw AdminException.invalid("give 'host' or 'node', not both");
+            }
+            return List.of(List.of(ClusterOperations.node(map, node)));
+        }
+        Map<String, List<Node>> hosts = map.nodes().values().stream()
+                .collect(Collectors.groupingBy(RestartOperations::host, TreeMap::new, Collectors.toList()));
+        if (!host.isEmpty()) {
+            hosts.values().removeIf(nodes -> nodes.stream().noneMatch(one -> isOn(one, host)));
+            if (hosts.isEmpty()) {
+                throw new AdminException(
+                        404, "NoSuchHost", "there is no host '" + host + "'; 'coffer admin upgrade next' lists them");
+            }
+            if (hosts.size() > 1) {
+                throw AdminException.invalid(
+                        "'" + host + "' fits several hosts; give one of " + String.join(", ", hosts.keySet()));
+            }
+        }
+        return List.copyOf(hosts.values());
+    }
+
+    private static boolean isOn(Node node, String host) {
+        return ("/" + host(node)).endsWith("/" + host) || node.label().equals(host);
+    }
+
+    private static String host(Node node) {
+        return FailureDomains.name(FailureDomain.HOST, node);
+    }
+}
