@@ -7,6 +7,8 @@ import io.coffer.deploy.cli.Subcommands;
 import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.deploy.cli.bench.BenchCommand;
 import io.coffer.deploy.cli.cluster.ClusterCommand;
+import io.coffer.deploy.cli.setup.JoinCommand;
+import io.coffer.deploy.cli.setup.SetupCommand;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.Collection;
@@ -29,6 +31,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class Coffer implements Callable<Integer> {
     /** All but {@code admin}, which chooses its own subcommands. */
     private static final List<Class<?>> SUBCOMMANDS = List.of(
+            SetupCommand.class,
+            JoinCommand.class,
             ServerCommand.class,
             RoleCommands.Combined.class,
             RoleCommands.Gateway.class,

@@ -40,7 +40,7 @@ public enum Refusal {
     NODE_IN_USE,
     /** The node was taken out of the cluster: its id never comes back. */
     NODE_REMOVED,
-    /** Unknown, used up by another node, expired, for another role, or with another secret: no caller needs to know which. */
+    /** Unknown, used up by another node, expired, for another role, or with another secret. */
     INVALID_TOKEN,
     NO_SUCH_DOCUMENT,
     INVALID_ARGUMENT,

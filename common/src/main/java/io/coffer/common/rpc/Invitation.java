@@ -1,5 +1,6 @@
 package io.coffer.common.rpc;
 
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
@@ -36,6 +37,18 @@ public final class Invitation {
         random.nextBytes(id);
         random.nextBytes(secret);
         return new Invitation(HexFormat.of().formatHex(id), secret, fingerprint(authority));
+    }
+
+    /** A new one into the same cluster, for a host that exchanges this one. */
+    Invitation forHost(String name, SecureRandom random) {
+        byte[] own = new byte[SECRET_BYTES];
+        random.nextBytes(own);
+        return new Invitation(idOfHost(name), own, fingerprint);
+    }
+
+    /** The id of a host's one-time token follows from its name, so a host that starts again replaces its token. */
+    public static String idOfHost(String name) {
+        return HexFormat.of().formatHex(sha256(name.getBytes(StandardCharsets.UTF_8)), 0, ID_BYTES);
     }
 
     /** @throws IllegalArgumentException if it is none; the message doesn't repeat it */

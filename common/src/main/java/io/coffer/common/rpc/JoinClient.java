@@ -131,14 +131,14 @@ public final class JoinClient {
         }
     }
 
-    private static boolean isFinal(Status status) {
+    static boolean isFinal(Status status) {
         return switch (status.getCode()) {
             case PERMISSION_DENIED, INVALID_ARGUMENT, FAILED_PRECONDITION -> true;
             default -> false;
         };
     }
 
-    private static JoinException failure(HostPort metaserver, InvitedTrust trust, StatusRuntimeException e) {
+    static JoinException failure(HostPort metaserver, InvitedTrust trust, StatusRuntimeException e) {
         String why =
                 trust.trouble().orElseGet(() -> String.valueOf(e.getStatus().getDescription()));
         return new JoinException("could not join at " + metaserver + ": " + why, e);

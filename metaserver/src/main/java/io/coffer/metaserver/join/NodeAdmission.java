@@ -8,8 +8,11 @@ import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.cluster.ClusterCommand.RedeemToken;
 import io.coffer.common.metadata.cluster.ClusterQuery.GetClusterMap;
+import io.coffer.common.metadata.cluster.ClusterQuery.ListTokens;
+import io.coffer.common.metadata.cluster.JoinToken;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.CertificateRequest;
 import io.coffer.common.rpc.Invitation;
@@ -22,7 +25,9 @@ import java.security.SecureRandom;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -101,6 +106,7 @@ public final class NodeAdmission {
                 applicant.node(),
                 ByteBuffer.wrap(Invitation.sha256(key.getEncoded())));
         return metadata.submit(GroupId.SYSTEM, RequestId.create(metadata.birthMillis(clock.millis()), random), redeem)
+                .exceptionallyCompose(failure -> explain(failure, applicant))
                 .thenCompose(redeemed -> map())
                 .thenCompose(map -> {
                     checkPlace(map, applicant);
@@ -111,6 +117,51 @@ public final class NodeAdmission {
                     LOG.info("{} joins with token {}", identity, applicant.tokenId());
                     return new Admitted(issue(issuer, key, identity, applicant.hosts()), keyFor(applicant.role()));
                 });
+    }
+
+    /** Replaces the rules' bare refusal of a token by one that names the cause. */
+    private CompletableFuture<Reply.Done> explain(Throwable failure, Applicant applicant) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (!(cause instanceof RefusedException refusal) || refusal.refusal() != Refusal.INVALID_TOKEN) {
+            return CompletableFuture.failedFuture(failure);
+        }
+        return metadata.query(GroupId.SYSTEM, new ListTokens()).thenApply(reply -> {
+            JoinToken token = require(reply.tokens(), applicant.tokenId(), applicant.secretHash(), clock.millis());
+            String role = applicant.role().name().toLowerCase(Locale.ROOT);
+            String problem;
+            if (token.forHosts()) {
+                problem = "the token belongs to a line for 'coffer join'";
+            } else if (token.role() != applicant.role()) {
+                problem = "the token is for a %s, but this node joins as a %s"
+                        .formatted(token.role().name().toLowerCase(Locale.ROOT), role);
+            } else {
+                problem = "the token is used or has just expired";
+            }
+            throw refused(
+                    Refusal.INVALID_TOKEN,
+                    problem + "; create one with 'coffer admin token create --role " + role + "'");
+        });
+    }
+
+    /** Finds a token that has not expired. Only a caller who knows its secret learns anything about it. */
+    static JoinToken require(List<JoinToken> tokens, String id, ByteBuffer secretHash, long nowMillis) {
+        JoinToken token = tokens.stream()
+                .filter(known -> known.id().equals(id) && known.hasSecret(secretHash))
+                .findFirst()
+                .orElseThrow(() -> refused(
+                        Refusal.INVALID_TOKEN, "the token is unknown: it is mistyped, was deleted, or has expired"));
+        if (token.expiresMillis() <= nowMillis) {
+            throw refused(
+                    Refusal.INVALID_TOKEN,
+                    "the token expired at " + Instant.ofEpochSecond(token.expiresMillis() / 1000)
+                            + "; 'coffer admin token create' makes a new one");
+        }
+        return token;
+    }
+
+    /** The admission of whole hosts, which get one-time tokens for {@link #join}. */
+    public HostAdmission hosts() {
+        return new HostAdmission(metadata, clock, random);
     }
 
     private static void checkPlace(ClusterMap map, Applicant applicant) {
@@ -163,7 +214,7 @@ public final class NodeAdmission {
         }
     }
 
-    private static CompletionException refused(Refusal refusal, String detail) {
+    static CompletionException refused(Refusal refusal, String detail) {
         return new CompletionException(new RefusedException(refusal, detail));
     }
 

@@ -199,6 +199,7 @@ public final class CallerRights implements ServerInterceptor {
                                 && command.getSetNodeState().getState() == Node.State.LOST.toMessage();
             case INITIALIZE_CLUSTER,
                     REDEEM_TOKEN,
+                    EXCHANGE_TOKEN,
                     NOTE_PURGE,
                     PURGE_PARTITION,
                     RAISE_GROUP_VERSION,

@@ -32,7 +32,8 @@ final class Failures {
     private static Status status(RefusedException refused) {
         return switch (refused.refusal()) {
             case INVALID_TOKEN ->
-                Status.PERMISSION_DENIED.withDescription("the token is unknown, used, expired, or for another role");
+                Status.PERMISSION_DENIED.withDescription(
+                        refused.detail().isEmpty() ? "the token is no longer valid" : refused.detail());
             case NODE_REMOVED ->
                 Status.PERMISSION_DENIED.withDescription(
                         refused.detail() + ": delete its directory, and it can join as another one");

@@ -7,6 +7,7 @@ import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.GroupLoad;
 import io.coffer.common.cluster.MetadataGroup;
+import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.id.AccountId;
@@ -35,6 +36,7 @@ import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.JoinToken;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.cluster.VolumeCommand;
@@ -400,6 +402,22 @@ class RaftLogEntryFormatTest {
     }
 
     @Test
+    void hostTokensHaveTheirBytes() {
+        ByteBuffer one = ByteBuffer.wrap(new byte[] {1});
+        ByteBuffer two = ByteBuffer.wrap(new byte[] {2});
+        assertThat(HEX.formatHex(
+                        MetadataCodec.encode(new ClusterCommand.CreateToken("t", Node.Role.METASERVER, one, 1, true))
+                                .toByteArray()))
+                .isEqualTo("ca010c0a017410011a010120012801");
+        assertThat(HEX.formatHex(MetadataCodec.encode(
+                                new ClusterCommand.ExchangeToken("p", one, "t", two, Node.Role.GATEWAY, true))
+                        .toByteArray()))
+                .isEqualTo("f21f100a01701201011a017422010228023001");
+        JoinToken row = new JoinToken("t", Node.Role.METASERVER, one, 1, null, ByteBuffer.allocate(0), true, "p");
+        assertThat(HEX.formatHex(row.toMessage().toByteArray())).isEqualTo("0a017410011a010120013801420170");
+    }
+
+    @Test
     void theMarkOfASlowDiskHasItsBytes() {
         assertThat(HEX.formatHex(MetadataCodec.encode(new NodeCommand.SetDiskSlow(new DiskId(new UUID(0, 0)), true))
                         .toByteArray()))
@@ -475,7 +493,7 @@ class RaftLogEntryFormatTest {
                                 + "cket_deletion, 11 cancel_bucket_deletion, 12 finish_bucket_deletion, 13 register_node, 14 register"
                                 + "_disk, 15 report_disk, 16 create_volume, 17 update_volume, 18 set_node_state, 19 set_node_draining"
                                 + ", 20 remove_node, 21 remove_disk, 22 mark_behind, 23 member_caught_up, 24 set_group, 25 create_tok"
-                                + "en, 26 redeem_token, 27 delete_token, 28 set_document, 29 set_bucket_setting, 30 set_bucket_document, 31 note_settings_applied, 32 set_group_behind, 40 begin_purge, 41 note_purge, 50 adopt_disks, 51 reassign_disk, 320 set_disk_slow, 500 set_group_load, 321 give_up_volume, 60 raise_cluster_version, 170 create_policy, 171 delete_policy, 172 set_default_policy, "
+                                + "en, 26 redeem_token, 27 delete_token, 28 set_document, 29 set_bucket_setting, 30 set_bucket_document, 31 note_settings_applied, 32 set_group_behind, 40 begin_purge, 41 note_purge, 50 adopt_disks, 51 reassign_disk, 320 set_disk_slow, 500 set_group_load, 510 exchange_token, 321 give_up_volume, 60 raise_cluster_version, 170 create_policy, 171 delete_policy, 172 set_default_policy, "
                                 + "180 put_entity, 181 delete_entity, 182 replace_access_key, 183 note_key_uses, 184 put_tenant, 185 delete_tenant, 186 set_account_tenant, "
                                 + "230 delete_volume, "
                                 + "340 convert_bucket, 341 note_conversion, "

@@ -194,14 +194,18 @@ final class JoinTest {
         Invitation invitation = cluster.invite(Node.Role.GATEWAY);
         cluster.join(keys, invitation, Node.Role.GATEWAY);
 
-        refused("the token is unknown, used", new CrashableFileSystem(), invitation, GATEWAY);
+        refused("the token is used", new CrashableFileSystem(), invitation, GATEWAY);
     }
 
     @Test
     void aTokenIsForOneRole() throws Exception {
         Invitation invitation = cluster.invite(Node.Role.DATASERVER);
 
-        refused("for another role", keys, invitation, GATEWAY);
+        refused(
+                "is for a dataserver, but this node joins as a gateway; create one with 'coffer admin token create --role gateway'",
+                keys,
+                invitation,
+                GATEWAY);
         assertThat(NodeIdentity.load(keys)).isEmpty();
     }
 

@@ -46,16 +46,22 @@ public sealed interface ClusterCommand<R extends Reply> extends SystemGroupComma
      *
      * @param secretHash SHA-256 of its secret
      * @param expiresMillis since 1970
+     * @param forHosts makes it a host token instead, for {@link ExchangeToken}; its role has no meaning
      */
-    record CreateToken(String id, Node.Role role, ByteBuffer secretHash, long expiresMillis)
+    record CreateToken(String id, Node.Role role, ByteBuffer secretHash, long expiresMillis, boolean forHosts)
             implements ClusterCommand<Reply.Done> {
+        public CreateToken(String id, Node.Role role, ByteBuffer secretHash, long expiresMillis) {
+            this(id, role, secretHash, expiresMillis, false);
+        }
+
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
             envelope.getCreateTokenBuilder()
                     .setId(id)
                     .setRole(role.toMessage())
                     .setSecretHash(Messages.wrap(secretHash))
-                    .setExpiresMillis(expiresMillis);
+                    .setExpiresMillis(expiresMillis)
+                    .setForHosts(forHosts);
         }
 
         public static CreateToken fromMessage(ClusterMessages.CreateToken m) {
@@ -63,7 +69,45 @@ public sealed interface ClusterCommand<R extends Reply> extends SystemGroupComma
                     m.getId(),
                     Node.Role.fromMessage(m.getRole()),
                     m.getSecretHash().asReadOnlyByteBuffer(),
-                    m.getExpiresMillis());
+                    m.getExpiresMillis(),
+                    m.getForHosts());
+        }
+    }
+
+    /**
+     * Creates a one-time token for the owner of a host token, and replies with it. It replaces a token of the same id that was created in this
+     * way, so a host can repeat the exchange. INVALID_TOKEN.
+     *
+     * @param parent the id of the host token
+     * @param metaserverIfNeeded makes the role METASERVER if {@link JoinToken#needsMetaserver}
+     */
+    record ExchangeToken(
+            String parent,
+            ByteBuffer parentSecretHash,
+            String id,
+            ByteBuffer secretHash,
+            Node.Role role,
+            boolean metaserverIfNeeded)
+            implements ClusterCommand<TokensReply> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getExchangeTokenBuilder()
+                    .setParent(parent)
+                    .setParentSecretHash(Messages.wrap(parentSecretHash))
+                    .setId(id)
+                    .setSecretHash(Messages.wrap(secretHash))
+                    .setRole(role.toMessage())
+                    .setMetaserverIfNeeded(metaserverIfNeeded);
+        }
+
+        public static ExchangeToken fromMessage(ClusterMessages.ExchangeToken m) {
+            return new ExchangeToken(
+                    m.getParent(),
+                    m.getParentSecretHash().asReadOnlyByteBuffer(),
+                    m.getId(),
+                    m.getSecretHash().asReadOnlyByteBuffer(),
+                    Node.Role.fromMessage(m.getRole()),
+                    m.getMetaserverIfNeeded());
         }
     }
 
@@ -95,7 +139,7 @@ public sealed interface ClusterCommand<R extends Reply> extends SystemGroupComma
         }
     }
 
-    /** Idempotent. */
+    /** Also deletes the unused tokens that it was exchanged for. Idempotent. */
     record DeleteToken(String id) implements ClusterCommand<Reply.Done> {
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {

@@ -1,20 +1,27 @@
 package io.coffer.common.metadata.cluster;
 
+import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.NodeId;
 import io.coffer.proto.metadata.ValueMessages;
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A one-time token with which a node may join. Its secret is known to its maker alone.
+ * A one-time token with which a node may join, or a host token. Only its creator knows its secret.
  *
  * @param secretHash SHA-256 of the secret
  * @param expiresMillis since 1970
  * @param node who used it; null while nobody has
  * @param keyHash SHA-256 of that node's public key; empty while nobody has
+ * @param forHosts whether it is a host token, which admits no node itself but is exchanged for any number of one-time tokens
+ * @param parent the id of the host token that it was exchanged for; may be empty
  */
 public record JoinToken(
         String id,
@@ -22,14 +29,60 @@ public record JoinToken(
         ByteBuffer secretHash,
         long expiresMillis,
         @Nullable NodeId node,
-        ByteBuffer keyHash) {
+        ByteBuffer keyHash,
+        boolean forHosts,
+        String parent) {
     public JoinToken {
         secretHash = secretHash.asReadOnlyBuffer();
         keyHash = keyHash.asReadOnlyBuffer();
     }
 
+    public JoinToken(
+            String id,
+            Node.Role role,
+            ByteBuffer secretHash,
+            long expiresMillis,
+            @Nullable NodeId node,
+            ByteBuffer keyHash) {
+        this(id, role, secretHash, expiresMillis, node, keyHash, false, "");
+    }
+
+    /** Compares in constant time. */
+    public boolean hasSecret(ByteBuffer hash) {
+        return MessageDigest.isEqual(bytes(secretHash), bytes(hash));
+    }
+
+    private static byte[] bytes(ByteBuffer buffer) {
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.get(buffer.position(), bytes);
+        return bytes;
+    }
+
+    /**
+     * Whether a joining host should run a metaserver: until there are enough for the largest groups. Hosts that are still joining count,
+     * except for the one that asks.
+     *
+     * @param own the id of the asking host's one-time token
+     * @param removed whether a node was removed from the cluster
+     */
+    public static boolean needsMetaserver(
+            Collection<Node> nodes, List<JoinToken> tokens, String own, Predicate<NodeId> removed, long nowMillis) {
+        long present = nodes.stream()
+                .filter(node ->
+                        node.role() == Node.Role.METASERVER && !node.draining() && node.state() != Node.State.LOST)
+                .count();
+        long joining = tokens.stream()
+                .filter(token -> !token.parent.isEmpty() && !token.id.equals(own))
+                .filter(token -> token.role == Node.Role.METASERVER && token.expiresMillis > nowMillis)
+                .filter(token -> token.node == null
+                        || (!removed.test(token.node)
+                                && nodes.stream().noneMatch(node -> node.id().equals(token.node))))
+                .count();
+        return present + joining < GroupSize.FOR_TWO_LOSSES;
+    }
+
     public JoinToken redeemedBy(NodeId redeemer, ByteBuffer redeemerKeyHash) {
-        return new JoinToken(id, role, secretHash, expiresMillis, redeemer, redeemerKeyHash);
+        return new JoinToken(id, role, secretHash, expiresMillis, redeemer, redeemerKeyHash, forHosts, parent);
     }
 
     public ValueMessages.JoinToken toMessage() {
@@ -38,7 +91,9 @@ public record JoinToken(
                 .setRole(role.toMessage())
                 .setSecretHash(Messages.wrap(secretHash))
                 .setExpiresMillis(expiresMillis)
-                .setKeyHash(Messages.wrap(keyHash));
+                .setKeyHash(Messages.wrap(keyHash))
+                .setForHosts(forHosts)
+                .setParent(parent);
         if (node != null) {
             m.setNode(IdCodec.encode(node));
         }
@@ -52,6 +107,8 @@ public record JoinToken(
                 m.getSecretHash().asReadOnlyByteBuffer(),
                 m.getExpiresMillis(),
                 m.hasNode() ? IdCodec.node(m.getNode()) : null,
-                m.getKeyHash().asReadOnlyByteBuffer());
+                m.getKeyHash().asReadOnlyByteBuffer(),
+                m.getForHosts(),
+                m.getParent());
     }
 }

@@ -142,6 +142,7 @@ public final class MetadataCodec {
             case INITIALIZE_CLUSTER -> ClusterCommand.InitializeCluster.fromMessage(m.getInitializeCluster());
             case RAISE_CLUSTER_VERSION -> ClusterCommand.RaiseClusterVersion.fromMessage(m.getRaiseClusterVersion());
             case CREATE_TOKEN -> ClusterCommand.CreateToken.fromMessage(m.getCreateToken());
+            case EXCHANGE_TOKEN -> ClusterCommand.ExchangeToken.fromMessage(m.getExchangeToken());
             case REDEEM_TOKEN -> ClusterCommand.RedeemToken.fromMessage(m.getRedeemToken());
             case DELETE_TOKEN -> ClusterCommand.DeleteToken.fromMessage(m.getDeleteToken());
             case SET_DOCUMENT -> ClusterCommand.SetDocument.fromMessage(m.getSetDocument());

@@ -83,6 +83,7 @@ public final class AdminCommand implements Callable<Integer> {
 
     private final Map<String, String> environment;
     private final File working;
+    private final File configuration;
 
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
@@ -92,7 +93,9 @@ public final class AdminCommand implements Callable<Integer> {
             names = "--admin",
             paramLabel = "URL",
             scope = ScopeType.INHERIT,
-            description = "The URL of the admin API. Default: COFFER_ADMIN, or " + DEFAULT_SERVER)
+            description =
+                    "The URL of the admin API. Default: COFFER_ADMIN, the address that 'coffer setup' or 'coffer join' noted, or "
+                            + DEFAULT_SERVER)
     private @Nullable String server;
 
     @Option(
@@ -100,7 +103,7 @@ public final class AdminCommand implements Callable<Integer> {
             paramLabel = "KEY",
             scope = ScopeType.INHERIT,
             description =
-                    "The access key. Default: COFFER_ACCESS_KEY, COFFER_ROOT_ACCESS_KEY, the key of the store in this directory, or AWS_ACCESS_KEY_ID")
+                    "The access key. Default: COFFER_ACCESS_KEY, COFFER_ROOT_ACCESS_KEY, the key of the store in this directory or of this host, or AWS_ACCESS_KEY_ID")
     private @Nullable String accessKey;
 
     @Option(
@@ -121,18 +124,25 @@ public final class AdminCommand implements Callable<Integer> {
             names = "--ca",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "Certificates to trust, in PEM. Default: those that the JDK trusts")
+            description =
+                    "Certificates to trust, in PEM. Default: the authority of this host's cluster, or those that the JDK trusts")
     private @Nullable String ca;
 
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON.")
     private boolean json;
 
     public AdminCommand() {
-        this(System.getenv(), new File("").getAbsoluteFile());
+        this(System.getenv(), new File("").getAbsoluteFile(), new File(HostDefaults.DIRECTORY));
     }
 
     /** @param working the directory in which it runs */
     AdminCommand(Map<String, String> environment, File working) {
+        this(environment, working, working);
+    }
+
+    /** @param configuration the directory with the {@link HostDefaults} */
+    public AdminCommand(Map<String, String> environment, File working, File configuration) {
+        this.configuration = configuration;
         this.environment = environment;
         this.working = working;
     }
@@ -261,6 +271,10 @@ public final class AdminCommand implements Callable<Integer> {
                 accessKey != null && secretKey != null ? AdminCredentials.NONE : AdminCredentials.ofCoffer(environment);
         if (found.isEmpty() && accessKey == null && secretKey == null) {
             Optional<RootCredentials> kept = NearbyStore.credentials(working, address);
+            Optional<HostDefaults> host = hostDefaults();
+            if (kept.isEmpty() && host.isPresent()) {
+                kept = host.get().rootKey();
+            }
             found = kept.isPresent()
                     ? new AdminCredentials(kept.get().accessKey(), kept.get().secretKey(), "")
                     : AdminCredentials.ofAws(environment);
@@ -278,8 +292,17 @@ public final class AdminCommand implements Callable<Integer> {
         }
     }
 
+    private String givenAddress() {
+        return server == null ? environment.getOrDefault("COFFER_ADMIN", "") : server;
+    }
+
+    /** They apply only while the caller names no address, which might be that of another store. */
+    private Optional<HostDefaults> hostDefaults() {
+        return givenAddress().isEmpty() ? HostDefaults.read(configuration) : Optional.empty();
+    }
+
     URI address() {
-        String text = server == null ? environment.getOrDefault("COFFER_ADMIN", "") : server;
+        String text = hostDefaults().map(HostDefaults::address).orElse(givenAddress());
         String address = text.isEmpty() ? DEFAULT_SERVER : text;
         try {
             URI uri = new URI(address);
@@ -295,15 +318,16 @@ public final class AdminCommand implements Callable<Integer> {
     }
 
     Trust trust() throws AdminFailure {
-        if (ca == null) {
+        String trusted = ca != null ? ca : hostDefaults().map(HostDefaults::ca).orElse("");
+        if (ca == null && trusted.isEmpty()) {
             return Trust.SYSTEM;
         }
-        File file = new File(ca).getAbsoluteFile();
+        File file = new File(trusted).getAbsoluteFile();
         try {
             byte[] pem = SavedText.toUtf8(RealFileSystem.at(file.getParent()).readSmall(file.getName(), MAX_PEM_BYTES));
             return Trust.ofPem(pem);
         } catch (IOException | GeneralSecurityException e) {
-            throw new AdminFailure("can't read certificates from " + ca + ": " + e.getMessage());
+            throw new AdminFailure("can't read certificates from " + trusted + ": " + e.getMessage());
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** Shows documents to people: lists in columns, single ones line by line. */
-final class Table {
+public final class Table {
     private static final String GAP = "  ";
 
     /** How members end that are numbers of bytes. */
@@ -20,7 +20,7 @@ final class Table {
     private Table() {}
 
     /** @param columns names of members, in order; each is its column's heading */
-    static String of(JsonNode items, List<String> columns) {
+    public static String of(JsonNode items, List<String> columns) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(columns.stream().map(Table::heading).toList());
         for (JsonNode item : items) {

@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 /** {@code coffer admin token}. */
 @Command(
         name = "token",
-        description = "One-time tokens with which nodes join.",
+        description = "Tokens with which nodes and hosts join.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class TokenCommand extends Noun {
@@ -20,7 +20,8 @@ final class TokenCommand extends Noun {
                             names = "--role",
                             paramLabel = "ROLE",
                             required = true,
-                            description = "The node's role: gateway, metaserver or dataserver.")
+                            description =
+                                    "The node's role: gateway, metaserver or dataserver. With host, the token admits any number of hosts through 'coffer join'.")
                     String role,
             @Option(
                             names = "--ttl",
@@ -28,13 +29,17 @@ final class TokenCommand extends Noun {
                             defaultValue = "1h",
                             description = "How long the token is valid. Default: ${DEFAULT-VALUE}")
                     String ttl,
-            @Option(names = "--bare", description = "Print only the token, in the form that node.token-file expects.")
+            @Option(
+                            names = "--bare",
+                            description =
+                                    "Print only the token, in the form that node.token-file expects, or the join line of a host token.")
                     boolean bare)
             throws AdminFailure {
         try (AdminClient client = admin.client()) {
             JsonNode made = client.post(Map.of("role", role, "ttl", ttl), "tokens");
+            String line = made.path("joinLine").asString("");
             if (bare) {
-                admin.print(made.path("token").asString());
+                admin.print(line.isEmpty() ? made.path("token").asString() : line);
             } else {
                 admin.print(made);
             }

@@ -21,6 +21,7 @@ public final class ClusterRules {
             case ClusterCommand.InitializeCluster c -> initialize(tx, c);
             case ClusterCommand.RaiseClusterVersion c -> ClusterVersionRules.raise(tx, c.version());
             case ClusterCommand.CreateToken c -> TokenRules.create(tx, stamp, c);
+            case ClusterCommand.ExchangeToken c -> TokenRules.exchange(tx, stamp, c);
             case ClusterCommand.RedeemToken c -> TokenRules.redeem(tx, stamp, c);
             case ClusterCommand.DeleteToken c -> TokenRules.delete(tx, c);
             case ClusterCommand.SetDocument c -> setDocument(tx, c);

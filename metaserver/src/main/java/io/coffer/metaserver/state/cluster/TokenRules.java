@@ -1,18 +1,21 @@
 package io.coffer.metaserver.state.cluster;
 
+import io.coffer.common.cluster.Node;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.cluster.ClusterCommand.CreateToken;
 import io.coffer.common.metadata.cluster.ClusterCommand.DeleteToken;
+import io.coffer.common.metadata.cluster.ClusterCommand.ExchangeToken;
 import io.coffer.common.metadata.cluster.ClusterCommand.RedeemToken;
 import io.coffer.common.metadata.cluster.JoinToken;
+import io.coffer.common.metadata.cluster.TokensReply;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.List;
 
 /** Applies the commands for join tokens. Invariant: at most one node has used a token. Expired tokens are deleted when a new one is created. */
@@ -20,13 +23,24 @@ final class TokenRules {
     private static final int HASH_BYTES = 32;
     private static final ByteBuffer NO_KEY = ByteBuffer.allocate(0);
 
+    /** A host that gave up its join holds a metaserver's place no longer than this. */
+    private static final Duration EXCHANGED_LIFE = Duration.ofHours(1);
+
     private TokenRules() {}
 
     static Reply create(Transaction tx, Stamp stamp, CreateToken c) throws RefusedException {
         if (c.id().isEmpty() || c.secretHash().remaining() != HASH_BYTES || c.expiresMillis() <= stamp.nowMillis()) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a token");
         }
-        List<JoinToken> tokens = tx.all(ClusterRows.TOKENS, Keys.letter('t'));
+        add(
+                tx,
+                stamp,
+                new JoinToken(c.id(), c.role(), c.secretHash(), c.expiresMillis(), null, NO_KEY, c.forHosts(), ""));
+        return Reply.DONE;
+    }
+
+    private static void add(Transaction tx, Stamp stamp, JoinToken added) throws RefusedException {
+        List<JoinToken> tokens = all(tx);
         int left = tokens.size();
         for (JoinToken token : tokens) {
             if (token.expiresMillis() <= stamp.nowMillis()) {
@@ -34,14 +48,45 @@ final class TokenRules {
                 left--;
             }
         }
-        if (left >= StateLimits.MAX_TOKENS || tx.get(ClusterRows.TOKENS, ClusterRows.token(c.id())) != null) {
+        if (left >= StateLimits.MAX_TOKENS || tx.get(ClusterRows.TOKENS, ClusterRows.token(added.id())) != null) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "too many tokens, or one of that id");
         }
-        tx.put(
-                ClusterRows.TOKENS,
-                ClusterRows.token(c.id()),
-                new JoinToken(c.id(), c.role(), c.secretHash(), c.expiresMillis(), null, NO_KEY));
-        return Reply.DONE;
+        tx.put(ClusterRows.TOKENS, ClusterRows.token(added.id()), added);
+    }
+
+    static Reply exchange(Transaction tx, Stamp stamp, ExchangeToken c) throws RefusedException {
+        JoinToken parent = tx.get(ClusterRows.TOKENS, ClusterRows.token(c.parent()));
+        if (parent == null
+                || !parent.forHosts()
+                || parent.expiresMillis() <= stamp.nowMillis()
+                || !parent.hasSecret(c.parentSecretHash())) {
+            throw new RefusedException(Refusal.INVALID_TOKEN);
+        }
+        if (c.id().isEmpty() || c.secretHash().remaining() != HASH_BYTES) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a token");
+        }
+        JoinToken former = tx.get(ClusterRows.TOKENS, ClusterRows.token(c.id()));
+        if (former != null && !former.parent().isEmpty()) {
+            tx.delete(ClusterRows.TOKENS, ClusterRows.token(c.id()));
+        }
+        boolean metaserver = c.metaserverIfNeeded()
+                && JoinToken.needsMetaserver(
+                        tx.all(ClusterRows.NODES, Keys.letter('n')),
+                        all(tx),
+                        c.id(),
+                        node -> tx.get(ClusterRows.REMOVED_NODES, ClusterRows.removedNode(node)) != null,
+                        stamp.nowMillis());
+        JoinToken token = new JoinToken(
+                c.id(),
+                metaserver ? Node.Role.METASERVER : c.role(),
+                c.secretHash(),
+                Math.min(parent.expiresMillis(), stamp.nowMillis() + EXCHANGED_LIFE.toMillis()),
+                null,
+                NO_KEY,
+                false,
+                parent.id());
+        add(tx, stamp, token);
+        return new TokensReply(List.of(token));
     }
 
     static Reply redeem(Transaction tx, Stamp stamp, RedeemToken c) throws RefusedException {
@@ -49,7 +94,8 @@ final class TokenRules {
         if (token == null
                 || token.expiresMillis() <= stamp.nowMillis()
                 || token.role() != c.role()
-                || !MessageDigest.isEqual(bytes(token.secretHash()), bytes(c.secretHash()))
+                || token.forHosts()
+                || !token.hasSecret(c.secretHash())
                 || c.keyHash().remaining() != HASH_BYTES) {
             throw new RefusedException(Refusal.INVALID_TOKEN);
         }
@@ -64,12 +110,15 @@ final class TokenRules {
 
     static Reply delete(Transaction tx, DeleteToken c) {
         tx.delete(ClusterRows.TOKENS, ClusterRows.token(c.id()));
+        for (JoinToken token : all(tx)) {
+            if (!token.parent().isEmpty() && token.parent().equals(c.id()) && token.node() == null) {
+                tx.delete(ClusterRows.TOKENS, ClusterRows.token(token.id()));
+            }
+        }
         return Reply.DONE;
     }
 
-    private static byte[] bytes(ByteBuffer buffer) {
-        byte[] bytes = new byte[buffer.remaining()];
-        buffer.get(buffer.position(), bytes);
-        return bytes;
+    private static List<JoinToken> all(Transaction tx) {
+        return tx.all(ClusterRows.TOKENS, Keys.letter('t'));
     }
 }

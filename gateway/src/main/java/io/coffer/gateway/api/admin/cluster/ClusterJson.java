@@ -44,7 +44,17 @@ final class ClusterJson {
         }
     }
 
-    record CreatedToken(@Meaning("It is never shown again.") String token, String id, String role, String expires) {
+    /** The role under which the API lists a host token. */
+    static final String HOST_ROLE = "host";
+
+    record CreatedToken(
+            @Meaning("It is never shown again.") String token,
+            String id,
+            String role,
+            String expires,
+
+            @Meaning("For the role host, the command that joins a host; otherwise empty.")
+            String joinLine) {
         @Override
         public String toString() {
             return "CreatedToken[" + id + "]";
@@ -65,7 +75,7 @@ final class ClusterJson {
             String state = user != null ? "USED" : token.expiresMillis() <= nowMillis ? "EXPIRED" : "OPEN";
             return new ListedToken(
                     token.id(),
-                    roleName(token.role()),
+                    token.forHosts() ? HOST_ROLE : roleName(token.role()),
                     state,
                     user == null ? "" : user.toString(),
                     Times.text(token.expiresMillis()));

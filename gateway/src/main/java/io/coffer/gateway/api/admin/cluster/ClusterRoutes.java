@@ -115,9 +115,11 @@ public final class ClusterRoutes {
                                 "CreateJoinToken",
                                 "POST tokens",
                                 FULL,
-                                "Creates a join token for one node, and shows it once. 409 OneProcess in a single-node deployment.")
+                                "Creates a join token for one node or for any number of hosts, and shows it once. 409 OneProcess in a single-node deployment.")
                         .body(
-                                Field.name("role", "gateway, metaserver or dataserver.")
+                                Field.name(
+                                                "role",
+                                                "gateway, metaserver or dataserver, or host for the line of coffer join.")
                                         .needed(),
                                 Field.name("ttl", "How long it is valid, from 1 min to 30 d. Default: 1 h."))
                         .lenient()

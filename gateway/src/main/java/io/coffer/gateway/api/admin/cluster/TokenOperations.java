@@ -1,11 +1,13 @@
 package io.coffer.gateway.api.admin.cluster;
 
 import io.coffer.common.cluster.Node;
+import io.coffer.common.config.HostPort;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.JoinToken;
 import io.coffer.common.rpc.Invitation;
+import io.coffer.common.rpc.JoinLine;
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -31,6 +33,7 @@ final class TokenOperations {
     private static final Duration DEFAULT_TTL = Duration.ofHours(1);
     private static final Duration MIN_TTL = Duration.ofMinutes(1);
     private static final Duration MAX_TTL = Duration.ofDays(30);
+    private static final int METASERVERS_IN_LINE = 3;
 
     private final MetadataService metadata;
     private final Supplier<Optional<X509Certificate>> authority;
@@ -45,7 +48,9 @@ final class TokenOperations {
     }
 
     ClusterJson.CreatedToken create(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        Node.Role role = role(request.required("role"));
+        String named = request.required("role");
+        boolean forHosts = named.equals(ClusterJson.HOST_ROLE);
+        Node.Role role = forHosts ? Node.Role.METASERVER : role(named);
         Instant expires = clock.instant().plus(ttl(request.optional("ttl")));
         X509Certificate issuer = authority
                 .get()
@@ -54,10 +59,25 @@ final class TokenOperations {
                         "OneProcess",
                         "this store is one process and has no certificate authority: nothing can join"));
         Invitation invitation = Invitation.make(issuer, random);
+        String line = forHosts ? new JoinLine(metaservers(), invitation).text() : "";
         metadata.submit(new ClusterCommand.CreateToken(
-                invitation.id(), role, ByteBuffer.wrap(invitation.secretHash()), expires.toEpochMilli()));
+                invitation.id(), role, ByteBuffer.wrap(invitation.secretHash()), expires.toEpochMilli(), forHosts));
         return new ClusterJson.CreatedToken(
-                invitation.text(), invitation.id(), ClusterJson.roleName(role), Times.text(expires.toEpochMilli()));
+                invitation.text(), invitation.id(), named, Times.text(expires.toEpochMilli()), line);
+    }
+
+    private List<HostPort> metaservers() throws AdminException, RefusedException, RequestException {
+        List<HostPort> addresses = metadata.query(new ClusterQuery.GetClusterMap()).map().nodes().values().stream()
+                .filter(node -> node.role() == Node.Role.METASERVER)
+                .sorted(Comparator.comparing((Node node) -> node.state() != Node.State.UP)
+                        .thenComparing(Node::name))
+                .limit(METASERVERS_IN_LINE)
+                .map(node -> HostPort.parse(node.address()))
+                .toList();
+        if (addresses.isEmpty()) {
+            throw new AdminException(503, "ServiceUnavailable", "no metaserver has registered yet: try again");
+        }
+        return addresses;
     }
 
     Page<ClusterJson.ListedToken> list(AdminRequest request) throws RefusedException, RequestException {
@@ -89,7 +109,7 @@ final class TokenOperations {
         } catch (IllegalArgumentException e) {
             // Said below.
         }
-        throw AdminException.invalid("'role' must be gateway, metaserver or dataserver");
+        throw AdminException.invalid("'role' must be gateway, metaserver, dataserver or host");
     }
 
     private static Duration ttl(String text) throws AdminException {

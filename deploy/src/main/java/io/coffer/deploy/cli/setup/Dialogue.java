@@ -1,0 +1,99 @@
+package io.coffer.deploy.cli.setup;
+
+import io.coffer.deploy.cli.admin.Table;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The questions and the output of one run: text as the run proceeds, or one JSON document at its end. */
+final class Dialogue {
+    private final PrintWriter out;
+    private final boolean json;
+    private final Optional<Machine.Terminal> questions;
+    private final ObjectNode document = JsonNodeFactory.instance.objectNode().put("changed", false);
+
+    /** @param questions empty if every question gets its default */
+    Dialogue(PrintWriter out, boolean json, Optional<Machine.Terminal> questions) {
+        this.out = out;
+        this.json = json;
+        this.questions = questions;
+    }
+
+    /** Returns the given answer if there is one, and otherwise the reply or the default. */
+    String ask(String given, String question, String fallback) throws SetupException {
+        if (!given.isEmpty() || questions.isEmpty()) {
+            return given.isEmpty() ? fallback : given;
+        }
+        String reply = questions.get().ask(question + (fallback.isEmpty() ? "" : " [" + fallback + "]") + ": ");
+        if (reply == null) {
+            throw new SetupException("the input has ended; nothing was changed");
+        }
+        return reply.isBlank() ? fallback : reply.strip();
+    }
+
+    void say(String line) {
+        if (!json) {
+            out.println(line);
+            out.flush();
+        }
+    }
+
+    /** Reports a result under a key of the document, and as a line with a label. */
+    void fact(String key, String label, String value) {
+        document.put(key, value);
+        say("  %-17s%s".formatted(label, value));
+    }
+
+    void passed(String check, String detail) {
+        note(check, "ok", detail);
+    }
+
+    void warn(String check, String detail) {
+        note(check, "warning", detail);
+    }
+
+    private void note(String check, String result, String detail) {
+        document.withArrayProperty("checks")
+                .addObject()
+                .put("check", check)
+                .put("result", result)
+                .put("detail", detail);
+        say("%-9s%-8s%s".formatted(result, check, detail));
+    }
+
+    void disks(List<DiskSurvey.Verdict> verdicts) {
+        ArrayNode rows = document.putArray("disks");
+        verdicts.forEach(verdict -> rows.addObject()
+                .put("device", verdict.device().map(BlockDevice::path).orElse(""))
+                .put("serial", verdict.device().map(BlockDevice::serial).orElse(""))
+                .put("bytes", verdict.bytes())
+                .put("action", verdict.action().toString())
+                .put("directory", verdict.directory().map(Object::toString).orElse(""))
+                .put("reason", verdict.reason()));
+        say("\n" + Table.of(rows, List.of("device", "serial", "bytes", "action", "directory", "reason")));
+    }
+
+    /** Tells of a step before it changes the host. */
+    void change(String step) {
+        document.put("changed", true);
+        say(step);
+    }
+
+    boolean hasChanged() {
+        return document.path("changed").asBoolean();
+    }
+
+    ObjectNode document() {
+        return document;
+    }
+
+    void end() {
+        if (json) {
+            out.println(document);
+        }
+        out.flush();
+    }
+}

@@ -1,0 +1,147 @@
+package io.coffer.deploy.cli.setup;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * Formats disks and mounts them through fstab. The UUID of a new file system follows from the installation and the disk's serial number. A run can
+ * therefore recognise the work of an interrupted one, and never mistakes the disk of an earlier installation for it.
+ */
+final class DiskFormatter {
+    static final String MOUNTS = "/disks";
+    static final String LABEL = "coffer";
+    private static final String FSTAB = "/etc/fstab";
+
+    private final Machine machine;
+
+    DiskFormatter(Machine machine) {
+        this.machine = machine;
+    }
+
+    static BlockDevice find(List<BlockDevice> devices, String serial) throws SetupException {
+        List<BlockDevice> found = devices.stream()
+                .filter(device -> !serial.isEmpty() && device.serial().equals(serial))
+                .toList();
+        if (found.size() != 1) {
+            throw new SetupException(
+                    found.isEmpty()
+                            ? "no disk has the serial number '" + serial + "'; --dry-run lists them"
+                            : "several devices have the serial number '" + serial + "': format and mount them below "
+                                    + MOUNTS + " yourself");
+        }
+        return found.getFirst();
+    }
+
+    private String uuid(BlockDevice device) throws IOException {
+        String source = machine.read("/etc/machine-id").strip() + " " + device.serial();
+        return UUID.nameUUIDFromBytes(source.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    boolean hasFormatted(BlockDevice device) throws IOException {
+        return device.uuid().equals(uuid(device));
+    }
+
+    private record Entry(String source, Path mountPoint) {}
+
+    private List<Entry> fstab() throws IOException {
+        return machine.read(FSTAB)
+                .lines()
+                .map(line -> line.strip().split("\\s+", -1))
+                .filter(fields -> fields.length > 1 && !fields[0].startsWith("#"))
+                .map(fields -> new Entry(fields[0].replace("\"", ""), Path.of(fields[1])))
+                .toList();
+    }
+
+    /** The mount point that fstab has for the disk, or else the first free one. */
+    Path mountPointFor(BlockDevice device, Set<Path> occupied) throws SetupException, IOException {
+        List<Entry> entries = fstab();
+        String own = "UUID=" + uuid(device);
+        List<String> names = device.tree()
+                .flatMap(part -> Stream.of(
+                        part.path(),
+                        "UUID=" + part.uuid(),
+                        "LABEL=" + part.label(),
+                        "/dev/disk/by-uuid/" + part.uuid()))
+                .toList();
+        for (Entry entry : entries) {
+            if (entry.source.equals(own)) {
+                return entry.mountPoint;
+            }
+            if (names.contains(entry.source)) {
+                throw new SetupException(
+                        "the disk %s is not formatted, because %s mounts it at %s: remove that line first"
+                                .formatted(device.serial(), FSTAB, entry.mountPoint));
+            }
+        }
+        for (int number = 1; ; number++) {
+            Path candidate = machine.path(MOUNTS + "/" + number);
+            if (!occupied.contains(candidate)
+                    && entries.stream().noneMatch(entry -> entry.mountPoint.equals(candidate))
+                    && (Files.notExists(candidate) || DiskSurvey.isVacant(candidate))) {
+                return candidate;
+            }
+        }
+    }
+
+    /** Carries out a verdict that names a device. */
+    void prepare(String serial, DiskSurvey.Action action, Path directory)
+            throws SetupException, IOException, InterruptedException {
+        Programs programs = machine.programs();
+        // The operator may have taken long to confirm, and device names change when disks come and go.
+        BlockDevice device = find(BlockDevice.list(programs), serial);
+        Optional<String> use = DiskSurvey.use(device);
+        if (use.isPresent()) {
+            throw new SetupException("the disk " + serial + " is not formatted, because " + use.get());
+        }
+        String uuid = uuid(device);
+        if (action != DiskSurvey.Action.MOUNT) {
+            format(device, uuid, action == DiskSurvey.Action.WIPE);
+        }
+        Files.createDirectories(directory);
+        if (fstab().stream().noneMatch(entry -> entry.source.equals("UUID=" + uuid))) {
+            String before = machine.read(FSTAB);
+            Files.writeString(
+                    machine.path(FSTAB),
+                    (before.isEmpty() || before.endsWith("\n") ? "" : "\n") + "UUID=" + uuid + " " + directory
+                            + " auto noatime,nofail 0 0\n",
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND,
+                    StandardOpenOption.SYNC);
+        }
+        programs.run("mount", "-o", "noatime", device.path(), directory.toString());
+        Optional<String> obstacle = DiskSurvey.obstacle(directory);
+        if (obstacle.isPresent()) {
+            throw new SetupException("can't use the disk " + serial + " at " + directory + ": " + obstacle.get());
+        }
+    }
+
+    private void format(BlockDevice device, String uuid, boolean wipe) throws SetupException, InterruptedException {
+        Programs programs = machine.programs();
+        boolean xfs = programs.attempt(List.of("mkfs.xfs", "-V")).exitCode() == 0;
+        if (!xfs && programs.attempt(List.of("mkfs.ext4", "-V")).exitCode() != 0) {
+            throw new SetupException("neither mkfs.xfs nor mkfs.ext4 is on the PATH: install xfsprogs");
+        }
+        if (wipe) {
+            for (BlockDevice part : device.tree().toList().reversed()) {
+                programs.run("wipefs", "--all", part.path());
+            }
+        } else if (!programs.run("wipefs", "--no-act", device.path()).isEmpty()) {
+            // lsblk reports the cache of udev, whereas wipefs reads the disk.
+            throw new SetupException("the disk %1$s is not formatted, because it is not blank; --wipe %1$s erases it"
+                    .formatted(device.serial()));
+        }
+        if (xfs) {
+            programs.run("mkfs.xfs", "-q", "-f", "-L", LABEL, "-m", "uuid=" + uuid, device.path());
+        } else {
+            programs.run("mkfs.ext4", "-q", "-F", "-L", LABEL, "-m", "0", "-U", uuid, device.path());
+        }
+    }
+}

@@ -1,0 +1,260 @@
+package io.coffer.deploy.cli.setup;
+
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.dataserver.format.DiskIdentity;
+import io.coffer.dataserver.format.FormatException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Decides for every disk of a host whether the dataserver gets it, and why. It changes nothing. Without an explicit list it takes only the empty file
+ * systems below {@code /disks}, and it plans to format a disk only if its serial number is named.
+ */
+final class DiskSurvey {
+    private static final Pattern SYSTEM_MOUNT = Pattern.compile("/|/(boot|efi|usr)(/.*)?|/var|/var/lib|\\[SWAP]");
+
+    /** Paths that need no quoting in a unit or in fstab. */
+    private static final Pattern PLAIN_PATH = Pattern.compile("(/[A-Za-z0-9_.-]+)+");
+
+    enum Action {
+        LEAVE,
+        TAKE,
+        /** An earlier run has formatted it. */
+        MOUNT,
+        FORMAT,
+        WIPE;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** @param device empty for a directory whose device {@code lsblk} does not show */
+    record Verdict(Optional<BlockDevice> device, Optional<Path> directory, long bytes, Action action, String reason) {}
+
+    private final Machine machine;
+    private final DiskFormatter formatter;
+    private final List<BlockDevice> devices;
+
+    DiskSurvey(Machine machine, DiskFormatter formatter) throws SetupException, InterruptedException {
+        this.machine = machine;
+        this.formatter = formatter;
+        this.devices = BlockDevice.list(machine.programs());
+    }
+
+    /** @throws SetupException if a named directory or disk cannot be used */
+    List<Verdict> decide(List<String> named, List<String> format, List<String> wipe)
+            throws SetupException, IOException {
+        List<String> serials =
+                Stream.concat(format.stream(), wipe.stream()).distinct().toList();
+        for (String serial : serials) {
+            DiskFormatter.find(devices, serial);
+        }
+        List<Path> directories = new ArrayList<>(named.isEmpty() ? conventional() : resolve(named));
+        Set<Path> occupied = new HashSet<>(named.isEmpty() ? List.of() : directories);
+        devices.forEach(device -> device.allMountPoints().forEach(mount -> occupied.add(Path.of(mount))));
+        List<Verdict> verdicts = new ArrayList<>();
+        for (BlockDevice device : devices) {
+            List<Path> own = directories.stream()
+                    .filter(directory -> device.allMountPoints().contains(directory.toString()))
+                    .toList();
+            directories.removeAll(own);
+            if (serials.contains(device.serial())) {
+                verdicts.add(ofSerial(device, wipe.contains(device.serial()), occupied));
+            } else if (own.isEmpty() || (named.isEmpty() && isSystem(device))) {
+                verdicts.add(new Verdict(
+                        Optional.of(device), Optional.empty(), device.bytes(), Action.LEAVE, whyLeft(device)));
+            } else {
+                boolean taken = false;
+                for (Path directory : own) {
+                    Verdict verdict = taken && named.isEmpty()
+                            ? verdict(
+                                    Optional.of(device),
+                                    directory,
+                                    Action.LEAVE,
+                                    "another file system of this disk is taken")
+                            : ofDirectory(Optional.of(device), directory, !named.isEmpty());
+                    taken |= verdict.action == Action.TAKE;
+                    verdicts.add(verdict);
+                }
+            }
+        }
+        for (Path directory : directories) {
+            verdicts.add(
+                    named.isEmpty() && !isMountPoint(directory)
+                            ? new Verdict(
+                                    Optional.empty(),
+                                    Optional.of(directory),
+                                    0,
+                                    Action.LEAVE,
+                                    "nothing is mounted there")
+                            : ofDirectory(Optional.empty(), directory, !named.isEmpty()));
+        }
+        verdicts.removeIf(verdict -> verdict.device.isEmpty()
+                && verdict.action == Action.LEAVE
+                && verdict.directory.filter(occupied::contains).isPresent());
+        return verdicts;
+    }
+
+    private List<Path> conventional() throws IOException {
+        Path parent = machine.path(DiskFormatter.MOUNTS);
+        if (!Files.isDirectory(parent)) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(parent)) {
+            return entries.filter(Files::isDirectory).sorted().toList();
+        }
+    }
+
+    private static List<Path> resolve(List<String> named) throws SetupException, IOException {
+        List<Path> directories = new ArrayList<>();
+        for (String name : named) {
+            if (!Files.isDirectory(Path.of(name)) || name.isEmpty()) {
+                throw new SetupException(
+                        "the disk '" + name + "' is not a directory: name its mount point, or use --format SERIAL");
+            }
+            directories.add(Path.of(name).toRealPath());
+        }
+        return directories.stream().distinct().toList();
+    }
+
+    private static boolean isMountPoint(Path directory) throws IOException {
+        return !Files.getAttribute(directory, "unix:dev")
+                .equals(Files.getAttribute(directory.resolve(".."), "unix:dev"));
+    }
+
+    /** Whether a disk can be mounted at a directory without hiding anything. */
+    static boolean isVacant(Path directory) throws IOException {
+        return obstacle(directory).isEmpty() && !isMountPoint(directory);
+    }
+
+    private static boolean isSystem(BlockDevice device) {
+        return device.allMountPoints().stream().anyMatch(SYSTEM_MOUNT.asMatchPredicate());
+    }
+
+    private static Verdict ofDirectory(Optional<BlockDevice> device, Path directory, boolean named)
+            throws SetupException, IOException {
+        Optional<String> obstacle = obstacle(directory);
+        if (obstacle.isPresent() && named) {
+            throw new SetupException("can't use " + directory + ": " + obstacle.get());
+        }
+        return obstacle.isPresent()
+                ? verdict(device, directory, Action.LEAVE, obstacle.get())
+                : verdict(
+                        device,
+                        directory,
+                        Action.TAKE,
+                        device.isPresent() || isMountPoint(directory)
+                                ? "it is mounted and empty"
+                                : "it is named and empty, but shares its file system");
+    }
+
+    private static Verdict verdict(Optional<BlockDevice> device, Path directory, Action action, String reason) {
+        return new Verdict(device, Optional.of(directory), directory.toFile().getTotalSpace(), action, reason);
+    }
+
+    /** The reason why a directory cannot become a new disk. */
+    static Optional<String> obstacle(Path directory) {
+        if (!PLAIN_PATH.matcher(directory.toString()).matches()) {
+            return Optional.of("its path has other characters than letters, digits and _.-");
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            if (Files.exists(directory.resolve(DiskIdentity.FILE_NAME))) {
+                byte[] identity = RealFileSystem.at(directory).readSmall(DiskIdentity.FILE_NAME, DiskIdentity.BYTES);
+                return Optional.of("it has data of the cluster "
+                        + DiskIdentity.decode(identity).cluster());
+            }
+            if (entries.anyMatch(entry -> !entry.endsWith("lost+found"))) {
+                return Optional.of("it is not empty");
+            }
+            return Files.getFileStore(directory).isReadOnly()
+                    ? Optional.of("it is mounted read-only")
+                    : Optional.empty();
+        } catch (FormatException e) {
+            return Optional.of("it is not empty");
+        } catch (IOException e) {
+            return Optional.of("it cannot be read: " + e);
+        }
+    }
+
+    private Verdict ofSerial(BlockDevice device, boolean wipe, Set<Path> occupied) throws SetupException, IOException {
+        boolean ours = formatter.hasFormatted(device);
+        if (ours && device.mountPoints().size() == 1) {
+            Path mounted = Path.of(device.mountPoints().getFirst());
+            if (obstacle(mounted).isEmpty()) {
+                return verdict(
+                        Optional.of(device), mounted, Action.TAKE, "an earlier run has formatted and mounted it");
+            }
+        }
+        Optional<String> use = use(device);
+        if (use.isPresent()) {
+            throw new SetupException("the disk " + device.serial() + " is not formatted, because " + use.get());
+        }
+        if (!wipe && !ours && !device.isBlank()) {
+            throw new SetupException("the disk " + device.serial() + " is not formatted, because " + whyLeft(device));
+        }
+        Path directory = formatter.mountPointFor(device, occupied);
+        occupied.add(directory);
+        Action action = wipe ? Action.WIPE : ours ? Action.MOUNT : Action.FORMAT;
+        String reason = wipe
+                ? "its serial number is named: ALL ITS DATA WILL BE ERASED"
+                : ours ? "an earlier run has formatted it" : "it is blank, and its serial number is named";
+        return new Verdict(Optional.of(device), Optional.of(directory), device.bytes(), action, reason);
+    }
+
+    /** The reason why a disk must not be formatted, even on request. */
+    static Optional<String> use(BlockDevice device) {
+        if (isSystem(device)) {
+            return Optional.of("it is a system disk");
+        }
+        if (device.readOnly()) {
+            return Optional.of("it is read-only");
+        }
+        if (!device.allMountPoints().isEmpty()) {
+            return Optional.of("it is mounted at " + device.allMountPoints().getFirst());
+        }
+        return device.tree()
+                .skip(1)
+                .filter(child -> !child.type().equals("part"))
+                .findFirst()
+                .map(holder -> "it is in use by " + holder.path() + " (" + holder.type() + ")");
+    }
+
+    private static String whyLeft(BlockDevice device) {
+        Optional<String> use = use(device);
+        if (use.isPresent()) {
+            List<String> mounts = device.allMountPoints();
+            if (mounts.isEmpty() || isSystem(device) || device.readOnly()) {
+                return use.get();
+            }
+            return use.get()
+                    + obstacle(Path.of(mounts.getFirst()))
+                            .map(obstacle -> ", and " + obstacle)
+                            .orElse(" and empty; --disk " + mounts.getFirst() + " takes it");
+        }
+        String state = device.isBlank()
+                ? "it is blank"
+                : device.label().equals(DiskFormatter.LABEL)
+                        ? "it was formatted for a Coffer cluster, and may have its data"
+                        : device.content().isEmpty()
+                                ? "it has a partition table"
+                                : "it has a file system or signature (" + device.content() + ")";
+        if (device.serial().isEmpty()) {
+            return state + ", and has no serial number; mount it below " + DiskFormatter.MOUNTS + " to use it";
+        }
+        return state
+                + (device.isBlank()
+                        ? "; --format " + device.serial() + " takes it"
+                        : "; --wipe " + device.serial() + " erases it");
+    }
+}

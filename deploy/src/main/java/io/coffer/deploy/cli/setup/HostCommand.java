@@ -1,0 +1,389 @@
+package io.coffer.deploy.cli.setup;
+
+import io.coffer.common.cluster.Node;
+import io.coffer.common.config.ConfigException;
+import io.coffer.common.config.ConfigLoader;
+import io.coffer.common.config.ConfigSource;
+import io.coffer.common.config.HostPort;
+import io.coffer.common.io.AlreadyLockedException;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.rpc.JoinException;
+import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.deploy.config.CombinedConfig;
+import io.coffer.deploy.config.StartException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The options and steps that {@code coffer setup} and {@code coffer join} share. Nothing changes before all checks have passed and the plan is confirmed. */
+abstract class HostCommand implements Callable<Integer> {
+    /** Leaves room for the longest role in a node's name. */
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]{0,51}");
+
+    private static final Pattern LOCATION = Pattern.compile("[A-Za-z0-9._-]{1,63}(/[A-Za-z0-9._-]{1,63}){2}");
+    private static final Pattern LISTEN = Pattern.compile("[0-9A-Fa-f.:]{2,45}");
+
+    final Machine machine;
+    final HostFiles files;
+    private final NodeService service;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before call()
+    private CommandSpec spec;
+
+    @Option(
+            names = "--answers",
+            paramLabel = "FILE",
+            description = "Read the answers from a YAML file instead of asking. Options override it.")
+    private @Nullable String answerFile;
+
+    @Option(names = "--yes", description = "Ask nothing, and carry out the plan.")
+    private boolean yes;
+
+    @Option(names = "--dry-run", description = "Run the checks and show the plan, but change nothing.")
+    private boolean dryRun;
+
+    @Option(names = "--json", description = "Print one JSON document, and ask nothing.")
+    private boolean json;
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "The host's name in the cluster. Default: its short host name")
+    private String name = "";
+
+    @Option(
+            names = "--address",
+            paramLabel = "HOST",
+            description =
+                    "The name or address at which other hosts reach this one. Default: its host name, or its only address")
+    private String address = "";
+
+    @Option(
+            names = "--location",
+            paramLabel = "SITE/RACK/HOST",
+            description = "The host's failure domains. Default: site-1/rack-1/NAME")
+    private String location = "";
+
+    @Option(
+            names = "--roles",
+            paramLabel = "ROLE",
+            split = ",",
+            description = "The roles to run. Default: gateway and dataserver, and metaserver on the first five hosts")
+    private List<Node.Role> roles = new ArrayList<>();
+
+    @Option(
+            names = "--disk",
+            paramLabel = "DIRECTORY",
+            split = ",",
+            description = "An empty directory to use as a disk. Default: the empty file systems below /disks")
+    private List<String> disks = new ArrayList<>();
+
+    @Option(
+            names = "--format",
+            paramLabel = "SERIAL",
+            split = ",",
+            description = "Format, mount and use the blank disk with this serial number.")
+    private List<String> format = new ArrayList<>();
+
+    @Option(
+            names = "--wipe",
+            paramLabel = "SERIAL",
+            split = ",",
+            description = "Like --format, but erase whatever the disk contains.")
+    private List<String> wipe = new ArrayList<>();
+
+    @Option(
+            names = "--port",
+            paramLabel = "NAME=NUMBER",
+            description = "Change the port s3, console, rpc, raft, chunks, metaserver-admin or dataserver-admin.")
+    private Map<String, Integer> ports = new HashMap<>();
+
+    HostCommand(Machine machine) {
+        this.machine = machine;
+        this.files = new HostFiles(machine);
+        this.service = new NodeService(machine.programs());
+    }
+
+    /** Checks and plans a fresh host, and writes its files if {@link #confirm} agrees. Returns whether it did. */
+    abstract boolean configure(Answers answers, Dialogue dialogue)
+            throws SetupException, StartException, JoinException, IOException, InterruptedException;
+
+    /** Checks that the configuration of an earlier run fits this command. Returns whether the service needs a restart. */
+    abstract boolean resume(CombinedConfig config, Dialogue dialogue)
+            throws SetupException, StartException, JoinException, IOException, InterruptedException;
+
+    /**
+     * Tells the operator how to go on.
+     *
+     * @param authority the cluster's certificate if this run completes the set-up
+     */
+    abstract void conclude(CombinedConfig config, Optional<String> authority, Dialogue dialogue)
+            throws SetupException, StartException, IOException, GeneralSecurityException, InterruptedException;
+
+    @Override
+    public final Integer call() throws InterruptedException {
+        Dialogue dialogue = new Dialogue(
+                spec.commandLine().getOut(),
+                json,
+                yes || json || answerFile != null ? Optional.empty() : machine.terminal());
+        dialogue.document().put("dryRun", dryRun);
+        try (FileSystem.Lock _ = lock()) {
+            run(dialogue);
+            return ExitCode.OK;
+        } catch (ConfigException | IllegalArgumentException e) {
+            return fail(dialogue, String.valueOf(e.getMessage()), ExitCode.USAGE);
+        } catch (SetupException | StartException | JoinException e) {
+            return fail(dialogue, String.valueOf(e.getMessage()), ExitCode.SOFTWARE);
+        } catch (IOException | GeneralSecurityException e) {
+            return fail(dialogue, e.toString(), ExitCode.SOFTWARE);
+        } finally {
+            dialogue.end();
+        }
+    }
+
+    private int fail(Dialogue dialogue, String message, int exitCode) {
+        dialogue.document().put("error", message);
+        spec.commandLine().getErr().println("coffer: " + message);
+        spec.commandLine().getErr().flush();
+        return exitCode;
+    }
+
+    private FileSystem.Lock lock() throws SetupException, IOException {
+        if (dryRun) {
+            return () -> {};
+        }
+        if (!Files.isWritable(machine.path("/etc"))) {
+            throw new SetupException("run this command as root, or try it with --dry-run");
+        }
+        try {
+            return RealFileSystem.at(machine.path("/run")).lock("coffer-setup.lock");
+        } catch (AlreadyLockedException e) {
+            throw new SetupException("another 'coffer setup' or 'coffer join' is running on this host");
+        }
+    }
+
+    private void run(Dialogue dialogue)
+            throws SetupException, StartException, JoinException, ConfigException, IOException,
+                    GeneralSecurityException, InterruptedException {
+        Answers answers = answers();
+        service.requireInstalled();
+        Optional<CombinedConfig> existing = files.existing();
+        boolean restart = true;
+        if (existing.isPresent()) {
+            dialogue.say("This host keeps its configuration in " + files.configuration()
+                    + "; answers and options do not change it.");
+            restart = resume(existing.get(), dialogue);
+        } else if (!configure(answers, dialogue)) {
+            return;
+        }
+        CombinedConfig config = files.load();
+        boolean enable = !service.isEnabled();
+        restart |= !service.isRunning();
+        boolean unfinished = existing.isEmpty() || Files.notExists(files.authority());
+        if (dryRun) {
+            if (enable || restart || unfinished) {
+                dialogue.change("A real run would enable and start " + NodeService.UNIT + ".");
+            }
+            return;
+        }
+        if (enable) {
+            dialogue.change("Enabling " + NodeService.UNIT);
+            service.enable();
+        }
+        if (restart) {
+            dialogue.change("Starting " + NodeService.UNIT);
+            service.restart();
+        }
+        if (restart || unfinished) {
+            service.awaitStart(config);
+        }
+        finish(config, unfinished, dialogue);
+    }
+
+    private void finish(CombinedConfig config, boolean unfinished, Dialogue dialogue)
+            throws SetupException, StartException, IOException, GeneralSecurityException, InterruptedException {
+        NodeIdentity identity = HostFiles.identity(config)
+                .orElseThrow(() ->
+                        new SetupException("the service has not joined a cluster: see 'journalctl -u coffer-node'"));
+        Optional<String> authority = unfinished ? Optional.of(HostFiles.pem(identity)) : Optional.empty();
+        if (unfinished) {
+            dialogue.change("Writing " + files.authority());
+        }
+        dialogue.say(dialogue.hasChanged() ? "\nThis host is running." : "Nothing was changed.");
+        dialogue.fact("cluster", "Cluster", identity.cluster().toString());
+        showRoles(config.process().roles(), dialogue);
+        if (config.process().roles().contains(Node.Role.GATEWAY)) {
+            dialogue.fact(
+                    "console",
+                    "Console",
+                    gatewayUrl(config, config.gateway().admin().address()) + "/");
+            dialogue.fact("s3", "S3", gatewayUrl(config, config.gateway().s3().address()));
+        }
+        dialogue.fact("caFile", "Certificate", files.authority().toString());
+        conclude(config, authority, dialogue);
+        if (authority.isPresent()) {
+            files.writeAuthority(authority.get());
+        }
+    }
+
+    static String gatewayUrl(CombinedConfig config, HostPort bound) {
+        String host = config.gateway().advertise();
+        return (config.gateway().tls().enabled() ? "https://" : "http://")
+                + (host.isEmpty() ? bound : new HostPort(host, bound.port()));
+    }
+
+    private static void showRoles(List<Node.Role> roles, Dialogue dialogue) {
+        List<String> names =
+                roles.stream().map(role -> role.name().toLowerCase(Locale.ROOT)).toList();
+        dialogue.fact("roles", "Roles", String.join(", ", names));
+        names.forEach(dialogue.document().putArray("roles")::add);
+    }
+
+    private Answers answers() throws ConfigException {
+        Answers file = answerFile == null
+                ? new Answers()
+                : ConfigLoader.load(Answers.class, ConfigSource.ofFile(answerFile, Map.of(), Set.of()));
+        return new Answers(
+                name.isEmpty() ? file.name() : name,
+                address.isEmpty() ? file.address() : address,
+                location.isEmpty() ? file.location() : location,
+                roles.isEmpty() ? file.roles() : roles,
+                disks.isEmpty() ? file.disks() : disks,
+                format.isEmpty() ? file.format() : format,
+                wipe.isEmpty() ? file.wipe() : wipe,
+                file.hosts(),
+                file.protection(),
+                file.listen(),
+                file.ports().with(ports));
+    }
+
+    final boolean isDryRun() {
+        return dryRun;
+    }
+
+    /** Asks for the host's names, and checks the host by itself. The plan has no disks yet. */
+    final HostPlan identify(Answers answers, Dialogue dialogue)
+            throws SetupException, IOException, InterruptedException {
+        String chosen = dialogue.ask(
+                answers.name(),
+                "Name of this host in the cluster",
+                machine.hostName().replaceFirst("\\..*", ""));
+        require(NAME, chosen, "the name must have 1 to 52 letters, digits, dots and hyphens");
+        String place = dialogue.ask(answers.location(), "Its site, rack and host", "site-1/rack-1/" + chosen);
+        require(LOCATION, place, "the location must be SITE/RACK/HOST, in letters, digits and _.-");
+        require(LISTEN, answers.listen(), "listen must be an IP address");
+        String reached = HostAddress.choose(machine, answers.address(), dialogue);
+        HostChecks.clock(machine, dialogue);
+        HostChecks.limits(machine, files.state(), dialogue);
+        return new HostPlan(
+                chosen,
+                reached,
+                place,
+                answers.listen(),
+                answers.ports(),
+                answers.roles().isEmpty() ? HostPlan.ALL_ROLES : answers.roles(),
+                List.of());
+    }
+
+    private static void require(Pattern form, String value, String rule) {
+        if (!form.matcher(value).matches()) {
+            throw new IllegalArgumentException(rule + ", not '" + value + "'");
+        }
+    }
+
+    /** Lists all disks, and adds the taken ones to the plan. */
+    final HostPlan chooseDisks(HostPlan plan, Answers answers, Dialogue dialogue)
+            throws SetupException, IOException, InterruptedException {
+        boolean serials = !answers.format().isEmpty() || !answers.wipe().isEmpty();
+        if (!plan.runs(Node.Role.DATASERVER)) {
+            if (serials || !answers.disks().isEmpty()) {
+                throw new IllegalArgumentException("disks are named, but the roles include no dataserver");
+            }
+            return plan;
+        }
+        DiskSurvey survey = new DiskSurvey(machine, new DiskFormatter(machine));
+        List<DiskSurvey.Verdict> verdicts = survey.decide(answers.disks(), answers.format(), answers.wipe());
+        dialogue.disks(verdicts);
+        if (!serials
+                && verdicts.stream()
+                        .flatMap(verdict -> verdict.device().stream())
+                        .anyMatch(disk -> disk.isBlank() && !disk.serial().isEmpty())) {
+            String reply = dialogue.ask(
+                    "", "Serial numbers of the blank disks to format, separated by commas (none if empty)", "");
+            if (!reply.isEmpty()) {
+                verdicts = survey.decide(
+                        answers.disks(),
+                        Stream.of(reply.split(",", -1)).map(String::strip).toList(),
+                        List.of());
+                dialogue.disks(verdicts);
+            }
+        }
+        List<DiskSurvey.Verdict> taken = verdicts.stream()
+                .filter(verdict -> verdict.action() != DiskSurvey.Action.LEAVE)
+                .toList();
+        if (taken.isEmpty()) {
+            throw new SetupException(
+                    "no disk can be taken: name one with --format SERIAL or --disk DIRECTORY, or leave the dataserver out of --roles");
+        }
+        return plan.withDisks(taken);
+    }
+
+    static void show(HostPlan plan, Dialogue dialogue) {
+        dialogue.say("Plan");
+        dialogue.fact("name", "Name", plan.name());
+        dialogue.fact("address", "Address", plan.address());
+        dialogue.fact("location", "Location", plan.location());
+        showRoles(plan.roles(), dialogue);
+    }
+
+    /** Returns false in a dry run. */
+    final boolean confirm(Dialogue dialogue) throws SetupException {
+        dialogue.say("");
+        if (dryRun) {
+            dialogue.change("This was a dry run, so the plan is not carried out.");
+            return false;
+        }
+        if (yes) {
+            return true;
+        }
+        Machine.Terminal terminal = machine.terminal()
+                .filter(_ -> !json)
+                .orElseThrow(() ->
+                        new SetupException("nothing was changed: add --yes to carry out the plan without a question"));
+        String reply =
+                String.valueOf(terminal.ask("Carry out this plan? [y/N]: ")).strip();
+        if (!reply.equalsIgnoreCase("y") && !reply.equalsIgnoreCase("yes")) {
+            throw new SetupException("the plan was declined; nothing was changed");
+        }
+        return true;
+    }
+
+    final void prepareDisks(HostPlan plan, Dialogue dialogue) throws SetupException, IOException, InterruptedException {
+        for (DiskSurvey.Verdict disk : plan.disks()) {
+            if (disk.action() != DiskSurvey.Action.TAKE) {
+                String serial = disk.device().orElseThrow().serial();
+                dialogue.change("Preparing the disk " + serial + " at "
+                        + disk.directory().orElseThrow());
+                new DiskFormatter(machine)
+                        .prepare(serial, disk.action(), disk.directory().orElseThrow());
+            }
+        }
+    }
+}

@@ -1,0 +1,248 @@
+package io.coffer.deploy.cli.setup;
+
+import io.coffer.common.cluster.Node;
+import io.coffer.common.config.ConfigException;
+import io.coffer.common.config.ConfigSource;
+import io.coffer.common.config.HostPort;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.rpc.Invitation;
+import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.deploy.cli.admin.HostDefaults;
+import io.coffer.deploy.config.CombinedConfig;
+import io.coffer.deploy.config.RootCredentials;
+import io.coffer.deploy.config.StartException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.security.cert.CertificateEncodingException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The files that a set-up writes. Their order makes a run repeatable: {@code node.yaml} comes after everything that the service needs, and is never
+ * replaced. {@code ca.pem} comes last, once the service has started, and so marks a finished set-up.
+ */
+final class HostFiles {
+    private static final String OWNER = "coffer:";
+
+    private final Machine machine;
+    private final Path etc;
+    private final Path state;
+
+    HostFiles(Machine machine) {
+        this.machine = machine;
+        this.etc = machine.path(HostDefaults.DIRECTORY);
+        this.state = machine.path("/var/lib/coffer");
+    }
+
+    Path configuration() {
+        return etc.resolve("node.yaml");
+    }
+
+    Path authority() {
+        return etc.resolve("ca.pem");
+    }
+
+    Path state() {
+        return state;
+    }
+
+    Path rootKey() {
+        return keys(Node.Role.METASERVER).resolve(RootCredentials.FILE);
+    }
+
+    private Path token() {
+        return etc.resolve("node.token");
+    }
+
+    private Path directory(Node.Role role) {
+        return state.resolve(role.name().toLowerCase(Locale.ROOT));
+    }
+
+    private Path keys(Node.Role role) {
+        return directory(role).resolve(RootCredentials.KEYS);
+    }
+
+    /**
+     * The configuration of an earlier run; empty on a fresh host.
+     *
+     * @throws SetupException if the host was configured in another way, or has the remains of a node
+     */
+    Optional<CombinedConfig> existing() throws SetupException, ConfigException {
+        if (Files.exists(configuration())) {
+            if (Files.notExists(etc.resolve(HostDefaults.FILE))) {
+                throw new SetupException(
+                        configuration()
+                                + " was written by hand, and is never overwritten: start the service coffer-node, or move the file away");
+            }
+            return Optional.of(load());
+        }
+        for (Node.Role role : HostPlan.ALL_ROLES) {
+            if (Files.exists(keys(role).resolve(NodeIdentity.FILE))) {
+                throw new SetupException(directory(role)
+                        + " belongs to a node of a cluster: restore its configuration, or move the directory away");
+            }
+        }
+        return Optional.empty();
+    }
+
+    CombinedConfig load() throws ConfigException {
+        return CombinedConfig.load(ConfigSource.ofFile(configuration().toString(), Map.of(), Set.of()));
+    }
+
+    /** The identity of any role that has joined. */
+    static Optional<NodeIdentity> identity(CombinedConfig config) throws IOException {
+        for (Node.Role role : config.process().roles()) {
+            Optional<NodeIdentity> identity =
+                    NodeIdentity.load(config.node(role).keys());
+            if (identity.isPresent()) {
+                return identity;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The service would print a key pair that it made itself, and so put it into the journal. */
+    void writeRootKey(Optional<RootCredentials> given)
+            throws SetupException, StartException, IOException, InterruptedException {
+        Files.setPosixFilePermissions(
+                Files.createDirectories(keys(Node.Role.METASERVER)), PosixFilePermissions.fromString("rwx------"));
+        RealFileSystem keys = RealFileSystem.at(keys(Node.Role.METASERVER));
+        (given.isPresent() ? given.get() : RootCredentials.find(Map.of(), keys, new SecureRandom())).save(keys);
+        machine.programs().run("chown", OWNER, state.toString());
+        machine.programs()
+                .run("chown", "-R", "-h", OWNER, directory(Node.Role.METASERVER).toString());
+    }
+
+    void writeToken(Invitation token) throws SetupException, IOException, InterruptedException {
+        write(token(), token.text() + "\n", "rw-------");
+        machine.programs().run("chown", OWNER, token().toString());
+    }
+
+    /** @param protection present on the host that founds the cluster */
+    void writeConfiguration(HostPlan plan, List<HostPort> metaservers, Optional<String> protection)
+            throws SetupException, IOException, InterruptedException {
+        for (Path disk : plan.directories()) {
+            machine.programs().run("chown", OWNER, disk.toString());
+        }
+        write(
+                machine.path("/etc/systemd/system/" + NodeService.UNIT + ".d/disks.conf"),
+                unitSection(plan.directories()),
+                "rw-r--r--");
+        boolean gateway = plan.runs(Node.Role.GATEWAY);
+        HostDefaults defaults = new HostDefaults(
+                gateway ? "https://" + plan.reachedAt(plan.ports().console()) : "",
+                authority().toString(),
+                protection.isPresent() ? directory(Node.Role.METASERVER).toString() : "");
+        write(etc.resolve(HostDefaults.FILE), defaults.text(), "rw-r--r--");
+        write(configuration(), yaml(plan, metaservers, protection), "rw-r--r--");
+    }
+
+    /** The unit may write only where it is told, and must not start before its disks are mounted. */
+    private static String unitSection(List<Path> disks) {
+        String mounts = disks.stream()
+                .map(disk -> "After="
+                        + disk.toString().substring(1).replace("-", "\\x2d").replace('/', '-') + ".mount\n")
+                .collect(Collectors.joining());
+        String paths =
+                disks.stream().map(disk -> "ReadWritePaths=-" + disk + "\n").collect(Collectors.joining());
+        return "# The disks that this host was set up with.\n[Unit]\n" + mounts + "\n[Service]\n" + paths;
+    }
+
+    /** Every value has passed a check that allows neither quotes nor backslashes. */
+    private String yaml(HostPlan plan, List<HostPort> metaservers, Optional<String> protection) {
+        Answers.PortNumbers ports = plan.ports();
+        Path identity = keys(Node.Role.GATEWAY).resolve(NodeIdentity.FILE);
+        return """
+                # The roles of this host. Restart coffer-node after a change. See docs/deploy/node.md.
+                roles: [%s]
+                node:
+                  name: "%s"
+                  location: "%s"
+                  directory: "%s"
+                  metaservers: %s
+                %s
+                %s
+                advertise: "%s"
+                s3:
+                  address: "%s"
+                admin:
+                  address: "%s"
+                # The gateway presents its node certificate, which renews itself. Clients trust it through ca.pem.
+                tls:
+                  enabled: true
+                  certificate: "%s"
+                  key: "%s"
+
+                %s%s%smetaserver:
+                  admin: "%s"
+                dataserver:
+                  admin: "%s"
+                """.formatted(
+                        String.join(", ", plan.roleNames()),
+                        plan.name(),
+                        plan.location(),
+                        state,
+                        list(metaservers),
+                        protection
+                                .map(scheme -> "initialize: true\nfounding:\n  protection: " + scheme)
+                                .orElse("  token-file: \"" + token() + "\""),
+                        plan.disks().isEmpty() ? "" : "disks: " + list(plan.directories()) + "\n",
+                        plan.address(),
+                        plan.bound(ports.s3()),
+                        plan.bound(ports.console()),
+                        identity,
+                        identity,
+                        listener("rpc", plan, ports.rpc()),
+                        listener("raft", plan, ports.raft()),
+                        listener("chunks", plan, ports.chunks()),
+                        HostPlan.loopback(ports.metaserverAdmin()),
+                        HostPlan.loopback(ports.dataserverAdmin()));
+    }
+
+    private static String listener(String section, HostPlan plan, int port) {
+        return "%s:\n  address: \"%s\"\n  advertise: \"%s\"\n".formatted(section, plan.bound(port), plan.address());
+    }
+
+    private static String list(List<?> items) {
+        return items.stream().map(item -> "\"" + item + "\"").collect(Collectors.joining(", ", "[", "]"));
+    }
+
+    static String pem(NodeIdentity identity) throws CertificateEncodingException {
+        Base64.Encoder base64 = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII));
+        return "-----BEGIN CERTIFICATE-----\n"
+                + base64.encodeToString(identity.authority().getEncoded()) + "\n-----END CERTIFICATE-----\n";
+    }
+
+    void writeAuthority(String pem) throws IOException {
+        write(authority(), pem, "rw-r--r--");
+    }
+
+    /** The file appears whole and with its permissions, whatever the umask. */
+    private static void write(Path file, String text, String permissions) throws IOException {
+        Path directory = file.resolveSibling(".").normalize();
+        if (Files.notExists(directory)) {
+            Files.setPosixFilePermissions(
+                    Files.createDirectories(directory), PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+        Path draft = Files.createTempFile(directory, ".setup", "");
+        try {
+            Files.writeString(draft, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString(permissions));
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+        RealFileSystem.at(directory).syncDirectory("");
+    }
+}

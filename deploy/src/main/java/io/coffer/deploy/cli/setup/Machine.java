@@ -1,0 +1,81 @@
+package io.coffer.deploy.cli.setup;
+
+import io.coffer.common.time.WallClock;
+import java.io.Console;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Everything that a set-up uses of its host.
+ *
+ * @param root the directory that stands for {@code /}
+ * @param terminal empty if no person can be asked
+ */
+record Machine(
+        Path root,
+        Programs programs,
+        Addresses addresses,
+        WallClock clock,
+        Map<String, String> environment,
+        Optional<Terminal> terminal) {
+    /** Lists the addresses at which other hosts might reach this one. */
+    @FunctionalInterface
+    interface Addresses {
+        List<InetAddress> list() throws SocketException;
+    }
+
+    /** Shows a question and returns the reply, or null at the end of the input. */
+    @FunctionalInterface
+    interface Terminal {
+        @Nullable
+        String ask(String question);
+    }
+
+    static Machine local() {
+        return new Machine(
+                Path.of("/"),
+                Programs::execute,
+                Machine::interfaceAddresses,
+                WallClock.SYSTEM,
+                System.getenv(),
+                Optional.ofNullable(System.console())
+                        .filter(Console::isTerminal)
+                        .map(console -> question -> console.readLine("%s", question)));
+    }
+
+    private static List<InetAddress> interfaceAddresses() throws SocketException {
+        List<InetAddress> all = new ArrayList<>();
+        for (NetworkInterface device : NetworkInterface.networkInterfaces().toList()) {
+            if (device.isUp()) {
+                device.inetAddresses()
+                        .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
+                        .forEach(all::add);
+            }
+        }
+        return all;
+    }
+
+    Path path(String absolute) {
+        return root.resolve(absolute.substring(1));
+    }
+
+    /** The content of a small file of the system; empty if it does not exist. */
+    String read(String absolute) throws IOException {
+        Path file = path(absolute);
+        return Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
+    }
+
+    String hostName() throws IOException {
+        return read("/proc/sys/kernel/hostname").strip();
+    }
+}

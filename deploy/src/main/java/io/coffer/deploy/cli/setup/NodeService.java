@@ -1,0 +1,89 @@
+package io.coffer.deploy.cli.setup;
+
+import io.coffer.common.cluster.Node;
+import io.coffer.common.config.HostPort;
+import io.coffer.common.rpc.Reachability;
+import io.coffer.common.time.Ticker;
+import io.coffer.deploy.config.CombinedConfig;
+import java.time.Duration;
+import java.util.List;
+
+/** The systemd service {@code coffer-node}. */
+final class NodeService {
+    static final String UNIT = "coffer-node.service";
+
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    /** Shorter than the unit's pause before a restart, so that a failed start is seen. */
+    private static final Duration PAUSE = Duration.ofMillis(500);
+
+    private final Programs programs;
+
+    NodeService(Programs programs) {
+        this.programs = programs;
+    }
+
+    void requireInstalled() throws SetupException, InterruptedException {
+        if (!property("LoadState").equals("loaded")
+                || programs.attempt(List.of("id", "coffer")).exitCode() != 0) {
+            throw new SetupException("the unit " + UNIT
+                    + " or the user coffer is missing: install the package, as in docs/deploy/install.md");
+        }
+    }
+
+    boolean isEnabled() throws SetupException, InterruptedException {
+        return property("UnitFileState").equals("enabled");
+    }
+
+    /** Whether it has a process, which may still be starting. */
+    boolean isRunning() throws SetupException, InterruptedException {
+        return List.of("running", "start").contains(property("SubState"));
+    }
+
+    private String property(String name) throws SetupException, InterruptedException {
+        return programs.run("systemctl", "show", "--property=" + name, "--value", UNIT);
+    }
+
+    void enable() throws SetupException, InterruptedException {
+        programs.run("systemctl", "enable", UNIT);
+    }
+
+    void restart() throws SetupException, InterruptedException {
+        programs.run("systemctl", "daemon-reload");
+        programs.run("systemctl", "restart", "--no-block", UNIT);
+    }
+
+    /** Waits for the admin port of every role. A gateway opens it even while the cluster has too few disks to store anything. */
+    void awaitStart(CombinedConfig config) throws SetupException, InterruptedException {
+        List<HostPort> ports = config.process().roles().stream()
+                .map(role -> adminAddress(config, role))
+                .toList();
+        long start = Ticker.SYSTEM.nanos();
+        do {
+            Thread.sleep(PAUSE);
+            if (List.of("failed", "auto-restart").contains(property("SubState"))) {
+                throw failure("has failed");
+            }
+            if (Ticker.SYSTEM.nanos() - start > PATIENCE.toNanos()) {
+                throw failure("has not started within " + PATIENCE.toMinutes() + " minutes");
+            }
+        } while (!Reachability.problems(ports).join().isEmpty());
+    }
+
+    private static HostPort adminAddress(CombinedConfig config, Node.Role role) {
+        HostPort bound = switch (role) {
+            case METASERVER -> config.metaserver().admin().address();
+            case GATEWAY -> config.gateway().admin().address();
+            case DATASERVER -> config.dataserver().admin().address();
+        };
+        return List.of("0.0.0.0", "::").contains(bound.host()) ? HostPlan.loopback(bound.port()) : bound;
+    }
+
+    private SetupException failure(String outcome) throws InterruptedException {
+        String log = programs.attempt(
+                        List.of("journalctl", "--unit", UNIT, "--lines", "12", "--output", "cat", "--no-pager"))
+                .output();
+        return new SetupException(UNIT + " " + outcome
+                + ". Correct the cause, and run this command again. Its log ends with:\n" + log.strip());
+    }
+}

@@ -1,0 +1,142 @@
+package io.coffer.deploy.cli.setup;
+
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.deploy.cli.admin.AdminClient;
+import io.coffer.deploy.cli.admin.AdminFailure;
+import io.coffer.deploy.config.CombinedConfig;
+import io.coffer.deploy.config.RootCredentials;
+import io.coffer.deploy.config.StartException;
+import io.coffer.gateway.core.outbound.Trust;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code coffer setup}. */
+@Command(
+        name = "setup",
+        description = "Check this host, found a cluster on it, and print the line with which further hosts join.",
+        mixinStandardHelpOptions = true)
+public final class SetupCommand extends HostCommand {
+    private static final int DEFAULT_HOSTS = 3;
+    private static final int MAX_HOSTS = 500;
+    private static final String NEW_LINE = "coffer admin token create --role host --bare";
+    private static final Pattern ROOT_VARIABLE = Pattern.compile("(?m)^\\s*COFFER_ROOT_");
+
+    @Option(
+            names = "--hosts",
+            paramLabel = "N",
+            description = "The number of hosts to plan for, including this one. Default: 3")
+    private String hosts = "";
+
+    @Option(
+            names = "--protection",
+            paramLabel = "SCHEME",
+            description = "The default protection: replica-N or ec-K+M. Default: by the number of disks")
+    private String protection = "";
+
+    public SetupCommand() {
+        this(Machine.local());
+    }
+
+    SetupCommand(Machine machine) {
+        super(machine);
+    }
+
+    @Override
+    boolean configure(Answers answers, Dialogue dialogue)
+            throws SetupException, StartException, IOException, InterruptedException {
+        Optional<RootCredentials> rootKey = givenRootKey();
+        HostPlan plan = identify(answers, dialogue);
+        if (!plan.roles().equals(HostPlan.ALL_ROLES)) {
+            throw new IllegalArgumentException("the first host runs all three roles; leave out --roles");
+        }
+        HostChecks.ports(plan, dialogue);
+        plan = chooseDisks(plan, answers, dialogue);
+        int count = hostCount(answers, dialogue);
+        List<Long> sizes = plan.disks().stream().map(DiskSurvey.Verdict::bytes).toList();
+        ProtectionScheme scheme = ProtectionScheme.parse(dialogue.ask(
+                protection.isEmpty() ? answers.protection() : protection,
+                "Protection (replica-N or ec-K+M)",
+                ProtectionScheme.automatic(count * sizes.size()).toString()));
+        Forecast forecast = Forecast.of(count, sizes, scheme);
+        show(plan, dialogue);
+        dialogue.fact("protection", "Protection", scheme.toString());
+        dialogue.say(count == 1 ? "With this host alone" : "With " + count + " hosts like this one");
+        forecast.show(dialogue);
+        if (!confirm(dialogue)) {
+            return false;
+        }
+        prepareDisks(plan, dialogue);
+        dialogue.change("Writing " + files.configuration());
+        files.writeRootKey(rootKey);
+        files.writeConfiguration(plan, List.of(plan.reachedAt(plan.ports().rpc())), Optional.of(scheme.toString()));
+        return true;
+    }
+
+    private Optional<RootCredentials> givenRootKey() throws SetupException, StartException, IOException {
+        if (ROOT_VARIABLE.matcher(machine.read("/etc/coffer/node.env")).find()) {
+            throw new SetupException(
+                    "/etc/coffer/node.env sets the root key: remove these lines, and give the variables to this command instead");
+        }
+        Optional<RootCredentials> given = RootCredentials.own(machine.environment());
+        if (given.isPresent() && !given.get().secretKey().matches("\\S+")) {
+            throw new IllegalArgumentException(RootCredentials.SECRET_VARIABLE + " must not contain spaces");
+        }
+        return given;
+    }
+
+    private int hostCount(Answers answers, Dialogue dialogue) throws SetupException {
+        String given = hosts.isEmpty() ? answers.hosts().map(String::valueOf).orElse("") : hosts;
+        String reply = dialogue.ask(given, "Number of hosts, including this one", Integer.toString(DEFAULT_HOSTS));
+        if (!reply.matches("[1-9]\\d{0,2}") || Integer.parseInt(reply) > MAX_HOSTS) {
+            throw new IllegalArgumentException(
+                    "the number of hosts must be from 1 to " + MAX_HOSTS + ", not '" + reply + "'");
+        }
+        return Integer.parseInt(reply);
+    }
+
+    @Override
+    boolean resume(CombinedConfig config, Dialogue dialogue) throws SetupException {
+        if (!config.metaserver().initialize()) {
+            throw new SetupException("this host was set up with 'coffer join', so it cannot found a cluster");
+        }
+        return false;
+    }
+
+    @Override
+    void conclude(CombinedConfig config, Optional<String> authority, Dialogue dialogue)
+            throws SetupException, StartException, IOException, GeneralSecurityException {
+        dialogue.fact("rootKeyFile", "Root key", files.rootKey().toString());
+        if (authority.isEmpty()) {
+            dialogue.say("\n'" + NEW_LINE + "' prints a line for further hosts.");
+            return;
+        }
+        RootCredentials root = RootCredentials.keptIn(
+                        config.node(Node.Role.METASERVER).directory())
+                .orElseThrow(() -> new SetupException(files.rootKey() + " is missing"));
+        try (AdminClient admin = new AdminClient(
+                URI.create(gatewayUrl(config, config.gateway().admin().address())),
+                root.accessKey(),
+                root.secretKey(),
+                Trust.ofPemAndSystem(authority.get().getBytes(StandardCharsets.US_ASCII)),
+                machine.clock()::now)) {
+            String line = admin.post(Map.of("role", "host"), "tokens")
+                    .path("joinLine")
+                    .asString();
+            dialogue.document().put("joinLine", line);
+            dialogue.say("\nRun this line as root on each further host within an hour. Guard it like the root key.");
+            dialogue.say("'" + NEW_LINE + "' prints a new one.\n\n" + line);
+        } catch (AdminFailure e) {
+            throw new SetupException(
+                    "the cluster is founded, but gave no join line: " + e.getMessage() + ". Run this command again");
+        }
+    }
+}

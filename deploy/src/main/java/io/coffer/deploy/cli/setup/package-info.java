@@ -1,0 +1,9 @@
+/**
+ * The commands {@code coffer setup} and {@code coffer join}, which check a host, prepare its disks, and configure and start its service.
+ *
+ * <p>May use: picocli, Jackson, java.nio.file.
+ */
+@NullMarked
+package io.coffer.deploy.cli.setup;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,216 @@
+package io.coffer.deploy.cli.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
+import io.coffer.dataserver.format.DiskIdentity;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
+/** The checks, the disks and the plan. No node starts: {@code systemctl enable} fails. */
+final class SetupCommandTest {
+    private static final String ENABLE = "systemctl enable";
+
+    @TempDir
+    private Path directory;
+
+    private FakeHost host;
+
+    @BeforeEach
+    void createHost() throws IOException {
+        host = new FakeHost(directory, "store-1");
+        host.failing = command -> command.startsWith(ENABLE);
+    }
+
+    private void assertRefused(String message, String... options) throws IOException {
+        Map<Path, Object> before = host.configuration();
+        FakeHost.Run run = host.setup(options);
+        assertThat(run.err()).contains(message);
+        assertThat(run.exitCode()).isNotZero();
+        assertThat(host.configuration()).isEqualTo(before);
+        assertThat(host.commands).noneMatch(command -> command.matches("(mkfs|wipefs|mount|chown|systemctl enable).*"));
+    }
+
+    @Test
+    void everyDiskIsListedWithItsReasonAndADryRunChangesNothing() throws IOException {
+        host.mounted("EMPTY", "disks/1");
+        Files.writeString(host.mounted("FULL", "disks/2").resolve("photo.jpg"), "");
+        UUID other = new UUID(1, 2);
+        Files.write(
+                host.mounted("OTHER", "disks/3").resolve("identity"),
+                new DiskIdentity(new ClusterId(other), new NodeId(other), new DiskId(other), 1).encode());
+        Path elsewhere = host.mounted("ELSEWHERE", "mnt/backup");
+        host.device("BLANK");
+        host.device("NAMED");
+        host.device("USED").put("fstype", "ntfs");
+        host.device("FORMER").put("fstype", "xfs").put("label", "coffer");
+        host.device("RAID")
+                .putArray("children")
+                .addObject()
+                .put("name", "/dev/md0")
+                .put("type", "raid1");
+        Files.createDirectory(host.root.resolve("disks/9"));
+        Map<Path, Object> before = host.configuration();
+
+        JsonNode plan = host.setup("--dry-run", "--json", "--format", "NAMED").json();
+
+        assertThat(plan.path("disks")
+                        .valueStream()
+                        .collect(Collectors.toMap(
+                                disk -> disk.path("serial").asString(),
+                                disk -> disk.path("action").asString() + ": "
+                                        + disk.path("reason").asString())))
+                .isEqualTo(Map.ofEntries(
+                        Map.entry("SYSTEM", "leave: it is a system disk"),
+                        Map.entry("EMPTY", "take: it is mounted and empty"),
+                        Map.entry("FULL", "leave: it is not empty"),
+                        Map.entry("OTHER", "leave: it has data of the cluster " + other),
+                        Map.entry(
+                                "ELSEWHERE",
+                                "leave: it is mounted at " + elsewhere + " and empty; --disk " + elsewhere
+                                        + " takes it"),
+                        Map.entry("BLANK", "leave: it is blank; --format BLANK takes it"),
+                        Map.entry("NAMED", "format: it is blank, and its serial number is named"),
+                        Map.entry("USED", "leave: it has a file system or signature (ntfs); --wipe USED erases it"),
+                        Map.entry(
+                                "FORMER",
+                                "leave: it was formatted for a Coffer cluster, and may have its data; --wipe FORMER erases it"),
+                        Map.entry("RAID", "leave: it is in use by /dev/md0 (raid1)"),
+                        Map.entry("", "leave: nothing is mounted there")));
+        assertThat(plan.toString()).contains(host.root + "/disks/4", "and should have 2");
+        assertThat(host.configuration()).isEqualTo(before);
+        assertThat(host.commands).noneMatch(command -> command.matches("(mkfs|wipefs|mount|chown).*"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 1, replica-3, 1, 1", "3, 4, ec-4+2, 8, 1", "6, 2, ec-4+2, 8, 2", "2, 1, replica-2, 1, 0"})
+    void thePlanTellsProtectionCapacityAndFaultTolerance(
+            int hosts, int disks, String scheme, long tebibytes, int hostLosses) throws IOException {
+        List<String> serials = List.of("A", "B", "C", "D").subList(0, disks);
+        serials.forEach(host::device);
+
+        JsonNode plan = host.setup("--dry-run", "--json", "--hosts", "" + hosts, "--format", String.join(",", serials))
+                .json();
+
+        assertThat(plan.path("protection").asString()).as("%s", plan).isEqualTo(scheme);
+        assertThat(Math.round(plan.path("usableBytes").asDouble() / (1L << 40))).isEqualTo(tebibytes);
+        assertThat(plan.path("hostLosses").asInt()).isEqualTo(hostLosses);
+    }
+
+    @Test
+    void badAnswersChangeNothing() throws IOException {
+        assertRefused("no disk can be taken", "--yes");
+        host.mounted("EMPTY", "disks/1");
+        assertRefused("add --yes");
+        assertRefused("ec-8+3 needs 11 disks", "--yes", "--protection", "ec-8+3");
+        assertRefused("the name must have", "--yes", "--name", "a\"b");
+        assertRefused("the location must be", "--yes", "--location", "rack-1");
+        assertRefused("the number of hosts", "--yes", "--hosts", "0");
+        assertRefused("the ports are called", "--yes", "--port", "web=8080");
+        assertRefused("is not a directory", "--yes", "--disk", host.root + "/missing");
+        assertRefused("it is not empty", "--yes", "--disk", host.root + "/proc");
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertRefused("--port rpc=NUMBER names another", "--yes", "--port", "rpc=" + taken.getLocalPort());
+        }
+        host.write("etc/coffer/node.yaml", "initialize: true\n");
+        assertRefused("was written by hand", "--yes");
+    }
+
+    @Test
+    void aDiskInUseIsNeverFormatted() throws IOException {
+        host.mounted("MOUNTED", "mnt/data");
+        host.device("USED").put("fstype", "ext4").put("uuid", "1234");
+        host.device("TWIN");
+        host.device("TWIN");
+        assertRefused("it is a system disk", "--yes", "--wipe", "SYSTEM");
+        assertRefused("it is mounted at", "--yes", "--wipe", "MOUNTED");
+        assertRefused("--wipe USED erases it", "--yes", "--format", "USED");
+        assertRefused("several devices", "--yes", "--format", "TWIN");
+        assertRefused("no disk has the serial number 'sdb'", "--yes", "--format", "sdb");
+        host.write("etc/fstab", "UUID=1234 /old ext4 defaults 0 2\n");
+        assertRefused("remove that line first", "--yes", "--wipe", "USED");
+    }
+
+    @Test
+    void betweenTwoAddressesTheOperatorChooses() throws IOException {
+        host.mounted("EMPTY", "disks/1");
+        host.addresses = List.of(InetAddress.ofLiteral("192.0.2.1"), InetAddress.ofLiteral("198.51.100.1"));
+        assertRefused("several addresses (192.0.2.1, 198.51.100.1)", "--yes");
+        assertRefused("localhost (127.0.0.1) is not a network address of this host", "--yes", "--address", "localhost");
+
+        host.replies.addAll(List.of("store-7", "", "198.51.100.1", "", "", "n"));
+        FakeHost.Run run = host.setupByHand(
+                host.ports.entrySet().stream().map(port -> "--port=" + port).toArray(String[]::new));
+
+        assertThat(host.questions)
+                .hasSize(6)
+                .anyMatch(question -> question.endsWith("(it has 192.0.2.1, 198.51.100.1): "));
+        assertThat(run.out()).containsPattern("Address +198.51.100.1").contains("site-1/rack-1/store-7");
+        assertThat(run.err()).contains("the plan was declined");
+        assertThat(host.root.resolve("etc/coffer")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mount", "chown"})
+    void anInterruptedRunFormatsADiskOnlyOnce(String step) throws IOException {
+        host.device("NEW");
+        host.write("etc/fstab", "UUID=1 / ext4 defaults 0 1");
+        host.failing = command -> command.startsWith(step);
+        FakeHost.Run failed = host.setup("--yes", "--json", "--format", "NEW");
+        assertThat(failed.json().path("error").asString()).contains(step, "it broke");
+        assertThat(failed.json().path("changed").asBoolean()).isTrue();
+
+        host.failing = command -> command.startsWith(ENABLE);
+        assertThat(host.setup("--yes", "--format", "NEW").err()).contains(ENABLE);
+
+        assertThat(host.commands)
+                .filteredOn(command -> command.startsWith("mkfs.xfs -q"))
+                .hasSize(1);
+        assertThat(Files.readAllLines(host.root.resolve("etc/fstab")))
+                .hasSize(2)
+                .last()
+                .asString()
+                .matches("UUID=[0-9a-f-]{36} " + host.root + "/disks/1 auto noatime,nofail 0 0");
+        assertThat(host.root.resolve("etc/coffer/node.yaml"))
+                .content()
+                .contains("disks: [\"" + host.root + "/disks/1\"]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"xfs", "ext4"})
+    void theRealProgramsFormatOnlyABlankImageUnlessItIsWiped(String type) throws Exception {
+        assumeTrue(Programs.execute(List.of("mkfs.xfs", "-V")).exitCode() == 0, "needs xfsprogs");
+        String image = host.device("IMAGE").path("name").asString();
+        try (RandomAccessFile file = new RandomAccessFile(image, "rw")) {
+            file.setLength(320L << 20);
+        }
+        Programs programs = Programs::execute;
+        programs.run("mkswap", image);
+        host.formatsImages = true;
+        host.failing = command -> command.startsWith(ENABLE) || (type.equals("ext4") && command.startsWith("mkfs.xfs"));
+
+        assertThat(host.setup("--yes", "--format", "IMAGE").err()).contains("it is not blank");
+        assertThat(host.setup("--yes", "--wipe", "IMAGE").err()).contains(ENABLE);
+
+        String uuid = Files.readString(host.root.resolve("etc/fstab")).split(" ", -1)[0];
+        assertThat(programs.run("blkid", "--probe", "--output", "export", image))
+                .contains(uuid, "TYPE=" + type, "LABEL=coffer");
+    }
+}
