@@ -58,6 +58,7 @@ public final class Coffer implements Callable<Integer> {
     /** Runs one command line and returns its exit code; separate from {@link #main} so that tests can call it. */
     static int run(String... args) {
         return withHelp(commands(args))
+                .setExecutionStrategy(AdminCommand::execute)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((wrong, _) -> wrongUsage(wrong))
                 .setExecutionExceptionHandler((failure, _, _) -> {

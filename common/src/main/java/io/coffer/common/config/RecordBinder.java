@@ -78,6 +78,14 @@ final class RecordBinder {
                 continue;
             }
             Object fallback = defaults == null ? null : ConfigSchema.valueOf(components[i], defaults);
+            boolean needed = fallback == null && ValueParser.canParse(components[i].getType());
+            // No variable can supply a key of a list's item, and only the line tells the items apart.
+            if (needed
+                    && node != null
+                    && section.variable.isEmpty()
+                    && !entries.containsKey(ConfigSchema.keyOf(components[i]))) {
+                throw refusal(node, section.path(components[i]) + " is missing");
+            }
             values[i] = component(components[i], entries.get(ConfigSchema.keyOf(components[i])), section, fallback);
         }
         return construct(type, values, node, section);

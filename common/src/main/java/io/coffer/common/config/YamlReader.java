@@ -29,6 +29,9 @@ final class YamlReader {
     /** The tags that say no more than the type of the key does. */
     private static final Pattern PLAIN_TAG = Pattern.compile("tag:yaml\\.org,2002:(str|int|float|bool|null|seq|map)");
 
+    /** The keys whose values no message may quote. */
+    private static final Pattern SECRET_KEY = Pattern.compile(".*(secret|secret-key|password|token)");
+
     private final String name;
     private final YAMLParser parser;
 
@@ -88,9 +91,13 @@ final class YamlReader {
 
     /** Refuses what people don't see: it would make another key or value than the one that they read. */
     private String plain(String text, int line, boolean key) throws ConfigException {
+        String shown =
+                !key && SECRET_KEY.matcher(String.valueOf(parser.currentName())).matches()
+                        ? "the value"
+                        : "'" + text + "'";
         if (text.indexOf(SavedText.NO_CHARACTER) >= 0) {
             throw new ConfigException(
-                    name + ":" + line + ": '" + text + "' isn't in UTF-8; save the file in this encoding");
+                    name + ":" + line + ": " + shown + " isn't in UTF-8; save the file in this encoding");
         }
         int last = text.length() - 1;
         String unseen = LookAlikes.find(text, 0, key ? text.length() : 1);
@@ -99,7 +106,7 @@ final class YamlReader {
         }
         if (unseen != null) {
             String what = unseen.substring(unseen.indexOf(" has ") + 5);
-            throw new ConfigException(name + ":" + line + ": '" + text + "' has " + what + "; type it anew");
+            throw new ConfigException(name + ":" + line + ": " + shown + " has " + what + "; type it anew");
         }
         return text;
     }

@@ -4,6 +4,7 @@ import io.coffer.common.backup.BackupException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,12 +24,18 @@ public final class RestoreOptions {
     @Mixin
     private BackupOptions options = new BackupOptions();
 
-    /** @param out gets lines for the operator */
-    public RestoreSource open(PrintWriter out) throws IOException {
-        return RestoreSource.open(options.at(from), Optional.ofNullable(backup), line -> {
+    /**
+     * @param out gets lines for the operator
+     * @param progress shows a line of progress, and erases it when it gets the empty text
+     */
+    public RestoreSource open(PrintWriter out, Consumer<String> progress) throws IOException {
+        RestoreSource source = RestoreSource.open(options.at(from), Optional.ofNullable(backup), line -> {
+            progress.accept("");
             out.println(line);
             out.flush();
         });
+        source.showProgress(progress);
+        return source;
     }
 
     /** Adds the next step to the report of damage in a backup. */

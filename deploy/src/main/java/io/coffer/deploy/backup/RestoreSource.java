@@ -48,6 +48,8 @@ public final class RestoreSource implements Closeable {
     private final BackupTarget target;
     private final BackupReader backup;
     private final Consumer<String> out;
+    private final AtomicLong lost = new AtomicLong();
+    private Consumer<String> display = _ -> {};
     private final Map<String, byte[]> belongings = new TreeMap<>();
 
     RestoreSource(BackupTarget target, BackupReader backup, Consumer<String> out) throws IOException {
@@ -135,6 +137,20 @@ public final class RestoreSource implements Closeable {
         }
     }
 
+    /** Has the progress shown in a line that replaces itself. */
+    void showProgress(Consumer<String> line) {
+        display = line;
+    }
+
+    /** The result of a finished restore, as {@code --json} prints it. */
+    public Map<String, Object> result() {
+        return new TreeMap<>(Map.of(
+                "backup", summary().id(),
+                "time", summary().time().toString(),
+                "clusterId", summary().cluster().toString(),
+                "lostVersions", lost.get()));
+    }
+
     /** Says a line to the operator, from any thread. */
     public synchronized void tell(String line) {
         out.accept(line);
@@ -158,7 +174,7 @@ public final class RestoreSource implements Closeable {
 
     private void copyGroups(MetadataRestore restore) throws IOException {
         FileSystem images = restore.files();
-        RestoreProgress progress = new RestoreProgress(this::tell, WallClock.SYSTEM);
+        RestoreProgress progress = new RestoreProgress(this::tell, WallClock.SYSTEM).showing(display);
         if (restore.resume(summary().id(), progress)) {
             tell("Continuing an interrupted restore of this backup.");
         }
@@ -204,7 +220,7 @@ public final class RestoreSource implements Closeable {
     }
 
     private void tellLost(RestoredMetadata states) {
-        AtomicLong lost = new AtomicLong();
+        lost.set(0);
         long all = new LostVersions(states).find(one -> {
             lost.incrementAndGet();
             tell("lost: " + one.bucket() + "/" + printable(one.key())

@@ -17,6 +17,7 @@ import io.coffer.deploy.node.ClusterRestore;
 import io.coffer.deploy.single.StoreRestore;
 import io.coffer.metaserver.restore.RestoredMetadata;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code coffer restore}: brings the metadata of a store back that has lost them. */
 @Command(
@@ -67,13 +69,19 @@ public final class RestoreCommand implements Callable<Integer> {
             description = "How long to wait for a cluster's dataservers. Default: 2m")
     private @Nullable String patience;
 
+    @Option(names = "--json", description = "Print the result as JSON, and the messages on standard error.")
+    private boolean json;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (directories.isEmpty() == (config == null)) {
             throw new ParameterException(spec.commandLine(), "Give the directories of the store, or --config");
         }
         Duration atMost = patience();
-        try (RestoreSource source = from.open(spec.commandLine().getOut())) {
+        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter err = spec.commandLine().getErr();
+        try (Progress progress = new Progress(err);
+                RestoreSource source = from.open(json ? err : out, progress::show)) {
             if (source.isOfSingleNode()) {
                 new StoreRestore(
                                 config == null
@@ -93,6 +101,10 @@ public final class RestoreCommand implements Callable<Integer> {
                 new ClusterRestore(metaserver, source, atMost).run();
                 source.tell("Start " + metaserver.node().name()
                         + " and the gateways. Other metaservers join it with empty directories and new tokens.");
+            }
+            if (json) {
+                out.println(JsonMapper.shared().writeValueAsString(source.result()));
+                out.flush();
             }
             return 0;
         } catch (DamagedFileException | DamagedException e) {

@@ -17,6 +17,8 @@ import java.time.Duration;
  * @param readFiles whether chunks of dataservers on the same host are read directly from their files where possible
  * @param inlineLimit the size up to which objects are stored in the metadata; at most 128 KiB
  * @param packAfter the age from which small objects are packed into erasure-coded extents. See docs/concepts/protection.md#small-objects-are-packed
+ * @param declaredState a file with buckets, users, keys and limits, which the process applies before it is ready. Empty means none. See
+ *     docs/use/declared-state.md#at-the-start-of-a-server
  */
 public record GatewayConfig(
         NodeConfig node,
@@ -33,6 +35,7 @@ public record GatewayConfig(
         ServerConfig.Encryption encryption,
         ServerConfig.Tracing tracing,
         Shutdown shutdown,
+        String declaredState,
         AuditConfig audit,
         OutboundConfig outbound,
         @KeysOf(SwitchKeys.class) Layer switches,
@@ -53,6 +56,7 @@ public record GatewayConfig(
                 new ServerConfig.Encryption(),
                 new ServerConfig.Tracing(),
                 new Shutdown(),
+                "",
                 new AuditConfig(),
                 new OutboundConfig(),
                 Layer.EMPTY,

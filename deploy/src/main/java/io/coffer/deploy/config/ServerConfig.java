@@ -32,6 +32,8 @@ import java.util.regex.Pattern;
  * The configuration of {@code coffer server}. docs/reference/configuration.md is generated from the parameter comments of this record and its sections.
  *
  * @param directories one directory for each disk, in any order. Each also holds the metadata and the keys. See docs/deploy/configure.md#several-disks
+ * @param declaredState a file with buckets, users, keys and limits, which the process applies before it is ready. Empty means none. See
+ *     docs/use/declared-state.md#at-the-start-of-a-server
  */
 public record ServerConfig(
         List<String> directories,
@@ -47,6 +49,7 @@ public record ServerConfig(
         Lifecycle lifecycle,
         BackupRetention backup,
         Recovery recovery,
+        String declaredState,
         AuditConfig audit,
         OutboundConfig outbound,
         @KeysOf(SwitchKeys.class) Layer switches,
@@ -66,6 +69,7 @@ public record ServerConfig(
                 new Lifecycle(),
                 new BackupRetention(),
                 new Recovery(),
+                "",
                 new AuditConfig(),
                 new OutboundConfig(),
                 Layer.EMPTY,
@@ -114,6 +118,7 @@ public record ServerConfig(
                 lifecycle,
                 backup,
                 recovery,
+                declaredState,
                 audit,
                 outbound,
                 switches,
@@ -135,6 +140,7 @@ public record ServerConfig(
                 lifecycle,
                 backup,
                 recovery,
+                declaredState,
                 audit,
                 outbound,
                 switches,
@@ -156,6 +162,7 @@ public record ServerConfig(
                 lifecycle,
                 backup,
                 recovery,
+                declaredState,
                 audit,
                 outbound,
                 switches,

@@ -16,6 +16,7 @@ import io.coffer.deploy.config.Listen;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.observe.TraceSender;
 import io.coffer.deploy.role.CloseStack;
+import io.coffer.deploy.role.DeclaredStart;
 import io.coffer.deploy.role.DefaultPolicy;
 import io.coffer.deploy.role.EncryptionRoots;
 import io.coffer.deploy.role.GatewayEndpoints;
@@ -50,6 +51,7 @@ public final class GatewayProcess implements RoleProcess {
             throws StartException, IOException, InterruptedException {
         this.drain = config.shutdown().drain();
         SecureRandom random = new SecureRandom();
+        DeclaredStart declared = DeclaredStart.read(config.declaredState(), environment.variables());
         boolean started = false;
         try {
             resources.add(TraceSender.start(
@@ -98,7 +100,10 @@ public final class GatewayProcess implements RoleProcess {
                             policy,
                             EncryptionRoots.given(config.encryption(), random)),
                     new GatewayRole.Health(
-                            () -> stopping ? Optional.of("it is about to end") : notReady(map.get()), () -> true));
+                            () -> stopping
+                                    ? Optional.of("it is about to end")
+                                    : notReady(map.get()).or(declared::notReady),
+                            () -> true));
             RegionCheck.check(Switches.of(config.switches()).get(Switch.REGION), metadata);
             RootAccountKey.ensure(role.gateway(), metadata, environment.variables());
             resources.add(context.scheduler().connect(metadata, context.node()));
@@ -108,6 +113,7 @@ public final class GatewayProcess implements RoleProcess {
                             node.identity().node(), metadata.watch().current(), end));
             Registration.of(metadata, clock, random).register(node.node(reachedAt.toString(), ""));
             awaitVolumes(map, local.isShared());
+            declared.apply(context, role.gateway(), node.clusterKey());
             role.logStartNotes();
             started = true;
         } finally {

@@ -21,6 +21,7 @@ import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.observe.TraceSender;
 import io.coffer.deploy.role.CloseStack;
 import io.coffer.deploy.role.DataserverRole;
+import io.coffer.deploy.role.DeclaredStart;
 import io.coffer.deploy.role.EncryptionRoots;
 import io.coffer.deploy.role.GatewayEndpoints;
 import io.coffer.deploy.role.GatewayRole;
@@ -109,6 +110,9 @@ public final class CofferServer implements AutoCloseable {
         try (FirstStartLog quiet = FirstStartLog.of(isNew)) {
             resources.add(TraceSender.start(
                     config.tracing(), "coffer-server", config.s3().address().toString()));
+            // A change to other metadata must not depend on a file that may have been edited since the start.
+            DeclaredStart declared =
+                    DeclaredStart.read(failedMetadata.isEmpty() ? config.declaredState() : "", environment);
             if (failedMetadata.isEmpty()) {
                 StartChecks.requirePossible(config, environment, directories, secure);
             }
@@ -173,7 +177,8 @@ public final class CofferServer implements AutoCloseable {
                     config.gateway(),
                     new GatewayRole.Parts(
                             stores, () -> ClusterMap.EMPTY, policy, key, roots, home, Relay.NONE, Optional::empty),
-                    new GatewayRole.Health(() -> MetaserverRole.notReady(meta), () -> hasAllCopies(meta)));
+                    new GatewayRole.Health(
+                            () -> MetaserverRole.notReady(meta).or(declared::notReady), () -> hasAllCopies(meta)));
             gateway.gateway().accounts().ensureRootKey(ready.root().id(), root.accessKey(), root.secretKey());
             storeKeys.noteRoot(root);
             context.metrics().observeMap(gateway::map);
@@ -205,6 +210,7 @@ public final class CofferServer implements AutoCloseable {
             metaserver.startBackups(gateway, paths, storeKeys::belongings);
             this.endpoints = gateway.listen(
                     storeKeys.files(), resources.add(EventLoops.start("s3")), HungDirectory::withDeadline);
+            declared.apply(context, gateway.gateway(), key);
             gateway.logStartNotes();
             started = true;
         } finally {

@@ -1,5 +1,7 @@
 package io.coffer.deploy.node;
 
+import io.coffer.common.config.ConfigLoader;
+import io.coffer.common.config.ConfigSource;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.time.WallClock;
 import io.coffer.common.unit.DataSize;
@@ -65,6 +67,7 @@ final class SmallCluster implements AutoCloseable {
     private final HostPort gatewayAdmin = free();
     private boolean readFiles;
     private Map<String, String> environment = ENVIRONMENT;
+    private String declaredState = "";
     private Runnable removal = () -> {};
     private WallClock clock = WallClock.SYSTEM;
     private URI s3 = URI.create("http://nowhere");
@@ -205,6 +208,29 @@ final class SmallCluster implements AutoCloseable {
         readFiles = true;
     }
 
+    /** Gateways that start from now on apply this file. */
+    void declare(Path file) {
+        declaredState = file.toString();
+    }
+
+    /** Starts a further gateway. Several threads may call this at once, and the caller closes the result. */
+    RoleProcess startOtherGateway(String name, String token) throws Exception {
+        String yaml = """
+                node: {name: %s, directory: '%s', metaservers: ['%s'], token: '%s'}
+                s3.address: 127.0.0.1:%d
+                admin.address: 127.0.0.1:0
+                shutdown.drain: 0s
+                declared-state: '%s'
+                """.formatted(name, directory.resolve(name), rpc, token, freePort(), declaredState);
+        return GatewayProcess.start(
+                ConfigLoader.load(GatewayConfig.class, new ConfigSource(name, yaml, Map.of(), Set.of())),
+                processEnvironment());
+    }
+
+    private synchronized int freePort() throws IOException {
+        return free().port();
+    }
+
     /** Processes that start from now on aren't told the root account's key pair. */
     void forgetRootKeys() {
         environment = Map.of();
@@ -293,6 +319,7 @@ final class SmallCluster implements AutoCloseable {
                 defaults.encryption(),
                 tracing,
                 new GatewayConfig.Shutdown(drain),
+                declaredState,
                 defaults.audit(),
                 defaults.outbound(),
                 defaults.switches(),

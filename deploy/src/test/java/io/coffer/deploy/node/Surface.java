@@ -97,7 +97,8 @@ public final class Surface {
         String name = command.qualifiedName();
         Set<String> needed = new TreeSet<>();
         for (OptionSpec option : command.options()) {
-            if (!option.inherited()) {
+            // The options that the many admin commands share are listed once.
+            if (!option.inherited() || !name.startsWith("coffer admin")) {
                 if (option.required() && option.group() == null) {
                     needed.add(option.longestName());
                 }

@@ -12,6 +12,8 @@ public final class RestoreProgress {
 
     private final Consumer<String> out;
     private final WallClock clock;
+    private Consumer<String> live = _ -> {};
+    private int livePercent = -1;
     private Stage stage = Stage.DOWNLOAD;
     private long total;
     private long done;
@@ -44,6 +46,12 @@ public final class RestoreProgress {
         return new RestoreProgress(_ -> {}, () -> 0);
     }
 
+    /** Also reports each further per cent, for a display that replaces its line. */
+    public synchronized RestoreProgress showing(Consumer<String> display) {
+        live = display;
+        return this;
+    }
+
     /** Adds work to a stage, which begins unless it is under way. The amount may be an estimate. */
     public synchronized void expect(Stage next, long amount) {
         if (next != stage || total == 0) {
@@ -51,6 +59,7 @@ public final class RestoreProgress {
             total = 0;
             done = 0;
             skipped = 0;
+            livePercent = -1;
             begunMillis = clock.millis();
             toldMillis = begunMillis;
         }
@@ -64,6 +73,11 @@ public final class RestoreProgress {
 
     public synchronized void advance(long amount) {
         done += amount;
+        int percent = (int) Math.min(100, 100.0 * (skipped + done) / Math.max(1, total));
+        if (percent != livePercent) {
+            livePercent = percent;
+            live.accept("Restore, " + stage.text + ": " + percent + " %");
+        }
         long now = clock.millis();
         if (done > 0 && now - toldMillis >= EVERY_MILLIS) {
             toldMillis = now;

@@ -2,7 +2,9 @@ package io.coffer.deploy.cli.admin;
 
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.text.SavedText;
+import io.coffer.deploy.cli.Progress;
 import io.coffer.deploy.cli.Subcommands;
+import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.File;
@@ -51,6 +53,7 @@ public final class AdminCommand implements Callable<Integer> {
             BackupCommand.class,
             KeyCommand.class,
             ImportCommand.class,
+            ApplyCommand.class,
             DeliveryCommand.class,
             KmsCommand.class,
             ListingCommands.Buckets.class,
@@ -131,6 +134,9 @@ public final class AdminCommand implements Callable<Integer> {
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON.")
     private boolean json;
 
+    private boolean printed;
+    private @Nullable Progress progress;
+
     public AdminCommand() {
         this(System.getenv(), new File("").getAbsoluteFile(), new File(HostDefaults.DIRECTORY));
     }
@@ -149,7 +155,28 @@ public final class AdminCommand implements Callable<Integer> {
 
     /** This command with the subcommands that are needed to run these words, which follow {@code admin}. Without words it has all. */
     public CommandLine commandLine(String... words) {
-        return Subcommands.add(new CommandLine(this), SUBCOMMANDS, List.of(words));
+        return Subcommands.add(new CommandLine(this), SUBCOMMANDS, List.of(words))
+                .setExecutionStrategy(AdminCommand::execute);
+    }
+
+    /** Runs a command line. After an admin command it erases the progress, and with {@code --json} prints {@code {}} if a success printed nothing. */
+    public static int execute(CommandLine.ParseResult parsed) {
+        Integer help = CommandLine.executeHelpRequest(parsed);
+        if (help != null) {
+            return help;
+        }
+        Optional<AdminCommand> admin = parsed.asCommandLineList().stream()
+                .map(command -> command.getCommandSpec().userObject())
+                .filter(AdminCommand.class::isInstance)
+                .map(AdminCommand.class::cast)
+                .findFirst();
+        try {
+            int code = new CommandLine.RunLast().execute(parsed);
+            admin.filter(one -> code == 0 && one.json && !one.printed).ifPresent(one -> one.print("{}"));
+            return code;
+        } finally {
+            admin.ifPresent(one -> one.progress(""));
+        }
     }
 
     @Override
@@ -259,10 +286,38 @@ public final class AdminCommand implements Callable<Integer> {
     /** A client for one command; the caller closes it. */
     AdminClient client() throws AdminFailure {
         URI address = address();
+        return new AdminClient(address, requireKey(address), trust(), InstantSource.system());
+    }
+
+    /** The admin address with the caller's key. */
+    StoreClient.Target target(String region) throws AdminFailure {
+        URI address = address();
+        AdminCredentials key = requireKey(address);
+        return new StoreClient.Target(address, region, key.accessKey(), key.secretKey(), key.sessionToken(), trust());
+    }
+
+    private AdminCredentials requireKey(URI address) throws AdminFailure {
         AdminCredentials key = credentials(address);
         require(key.accessKey(), "--access-key", RootCredentials.ACCESS_VARIABLE + " or COFFER_ACCESS_KEY");
         require(key.secretKey(), "--secret-key", RootCredentials.SECRET_VARIABLE + " or COFFER_SECRET_KEY");
-        return new AdminClient(address, key, trust(), InstantSource.system());
+        return key;
+    }
+
+    /** The given S3 address, or else the default port beside the default admin port. */
+    Optional<URI> s3Address(@Nullable URI given) throws AdminFailure {
+        if (given == null) {
+            return Optional.of(address())
+                    .filter(admin -> admin.getPort() == 9001)
+                    .map(admin -> URI.create(admin.getScheme() + "://" + admin.getHost() + ":9000"));
+        }
+        if (given.getHost() == null || !String.valueOf(given.getScheme()).matches("(?i)https?")) {
+            throw new AdminFailure("'" + given + "' is no S3 address, such as http://127.0.0.1:9000");
+        }
+        return Optional.of(given);
+    }
+
+    Map<String, String> environment() {
+        return environment;
     }
 
     /** The variables of AWS come last, because people set them for S3 in shells in which they administer the store beside them. */
@@ -335,6 +390,22 @@ public final class AdminCommand implements Callable<Integer> {
         return json;
     }
 
+    /** Says that the command prints JSON lines, of which there may be none. */
+    void printsLines() {
+        printed = true;
+    }
+
+    /** Shows how far the command is, until the next call or the next output. */
+    void progress(String text) {
+        if (progress == null) {
+            if (text.isEmpty()) {
+                return;
+            }
+            progress = new Progress(spec.commandLine().getErr());
+        }
+        progress.show(text);
+    }
+
     /** Prints a document: as JSON, or line by line. */
     void print(JsonNode document) {
         write(json ? document.toString() + '\n' : Table.of(document));
@@ -370,6 +441,8 @@ public final class AdminCommand implements Callable<Integer> {
     }
 
     void write(String text) {
+        progress("");
+        printed = true;
         PrintWriter out = spec.commandLine().getOut();
         out.print(text);
         out.flush();

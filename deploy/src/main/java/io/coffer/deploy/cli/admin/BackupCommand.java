@@ -41,7 +41,6 @@ final class BackupCommand extends Noun {
     private static final String PLACE =
             "A directory for backups alone, on the host of the server that writes them, or s3://BUCKET/PREFIX.";
     private static final Duration POLL = Duration.ofMillis(250);
-    private static final Duration TELLING = Duration.ofSeconds(5);
 
     /** Half of the largest request to the admin interface. A system's whole bundle is larger. */
     private static final int MAX_AUTHORITIES = 32 << 10;
@@ -195,10 +194,9 @@ final class BackupCommand extends Noun {
     }
 
     /** Shows the progress of a backup until it is complete. */
-    private static JsonNode await(AdminClient client, JsonNode begun) throws AdminFailure, InterruptedException {
+    private JsonNode await(AdminClient client, JsonNode begun) throws AdminFailure, InterruptedException {
         JsonNode backup = begun;
         JsonNode job = backup.path("job");
-        long told = System.nanoTime();
         while (backup.path("state").asString("").equals("RUNNING")) {
             Thread.sleep(POLL);
             backup = client.get("backup");
@@ -206,13 +204,10 @@ final class BackupCommand extends Noun {
                 throw new AdminFailure(
                         "another backup has begun since: 'coffer admin backup list' shows whether this one is whole");
             }
-            if (System.nanoTime() - told > TELLING.toNanos()) {
-                told = System.nanoTime();
-                System.err.println(
-                        backup.path("totalBytes").asLong(0) == 0
-                                ? "opening the place"
-                                : rounded(backup, "bytes") + " of " + rounded(backup, "totalBytes"));
-            }
+            admin.progress(
+                    backup.path("totalBytes").asLong(0) == 0
+                            ? "Opening the target"
+                            : "Backing up: " + rounded(backup, "bytes") + " of " + rounded(backup, "totalBytes"));
         }
         if (!backup.path("state").asString("").equals("DONE")) {
             String node = backup.path("node").asString("");
@@ -305,13 +300,22 @@ final class BackupCommand extends Noun {
             }
             // All are verified, because a damaged one counts as good until it is marked.
             List<String> problems = new ArrayList<>();
+            ArrayNode results = JsonMapper.shared().createArrayNode();
             for (String one : ids) {
+                admin.progress("Verifying backup " + (results.size() + 1) + " of " + ids.size() + ": " + one);
                 try {
                     proof.verify(repository.read(one));
-                    admin.print(one + " is whole");
+                    results.addObject().put("id", one).put("problem", "");
+                    if (!admin.printsJson()) {
+                        admin.print(one + " is whole");
+                    }
                 } catch (DamagedException e) {
                     problems.add(String.valueOf(e.getMessage()));
+                    results.addObject().put("id", one).put("problem", problems.getLast());
                 }
+            }
+            if (admin.printsJson()) {
+                admin.print(results);
             }
             if (!problems.isEmpty()) {
                 throw new DamagedException(String.join("; ", problems));
@@ -344,8 +348,12 @@ final class BackupCommand extends Noun {
         ExpiryRule rule = keep.rule();
         BackupPlace place = options.at(location);
         return in(place, target -> {
-            for (String expired : toChange(target, place).expire(rule)) {
-                admin.print(expired + " is deleted");
+            admin.progress("Deleting expired backups");
+            List<String> expired = List.copyOf(toChange(target, place).expire(rule));
+            if (admin.printsJson()) {
+                admin.print(JsonMapper.shared().createObjectNode().putPOJO("deleted", expired));
+            } else {
+                expired.forEach(one -> admin.print(one + " is deleted"));
             }
         });
     }

@@ -4,6 +4,7 @@ import io.coffer.common.io.RealFileSystem;
 import io.coffer.deploy.cli.minio.ImportReport;
 import io.coffer.deploy.cli.minio.MinioExport;
 import io.coffer.deploy.cli.minio.MinioImport;
+import io.coffer.deploy.client.StoreClient;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -65,16 +66,17 @@ final class ImportCommand extends Noun {
         for (String file : files) {
             exports.add(read(file));
         }
-        URI address = s3Address(s3);
-        ImportReport report = new ImportReport();
+        URI address = admin.s3Address(s3).orElseThrow(() -> new AdminFailure("give the store's S3 address with --s3"));
+        ImportReport report = new ImportReport(admin::progress);
         try (AdminClient client = admin.client()) {
             deleteOwnKeys(client, account);
             JsonNode key = client.post(Map.of("account", account, "description", KEY_DESCRIPTION), "keys");
-            MinioImport.Target target = new MinioImport.Target(
+            StoreClient.Target target = new StoreClient.Target(
                     address,
                     region,
                     key.path("accessKey").asString(),
                     key.path("secretKey").asString(),
+                    "",
                     admin.trust());
             String failure = run(exports, target, minioRoot, report);
             print(report);
@@ -92,7 +94,7 @@ final class ImportCommand extends Noun {
 
     /** Returns why it broke off; empty if it did not. */
     private static String run(
-            List<MinioExport> exports, MinioImport.Target target, String minioRoot, ImportReport report) {
+            List<MinioExport> exports, StoreClient.Target target, String minioRoot, ImportReport report) {
         try {
             MinioImport.run(exports, target, minioRoot, report);
             return "";
@@ -112,20 +114,6 @@ final class ImportCommand extends Noun {
         } catch (IOException e) {
             throw new AdminFailure("can't import " + name + ": " + e.getMessage());
         }
-    }
-
-    private URI s3Address(@Nullable URI given) throws AdminFailure {
-        if (given == null) {
-            URI server = admin.address();
-            if (server.getPort() != 9001) {
-                throw new AdminFailure("give the store's S3 address with --s3");
-            }
-            return URI.create(server.getScheme() + "://" + server.getHost() + ":9000");
-        }
-        if (given.getHost() == null || !String.valueOf(given.getScheme()).matches("(?i)https?")) {
-            throw new AdminFailure("'" + given + "' is no S3 address, such as http://127.0.0.1:9000");
-        }
-        return given;
     }
 
     /** Also deletes the key of an earlier run that was killed. Nobody knows the secret of such a key any more. */

@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.admin;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -32,6 +33,8 @@ final class ListingCommands {
 
     @Command(name = "bucket", description = "Buckets of all accounts.", mixinStandardHelpOptions = true)
     static final class Buckets extends Listing {
+        private static final Duration POLL = Duration.ofMillis(500);
+
         Buckets() {
             super(
                     "buckets",
@@ -42,15 +45,31 @@ final class ListingCommands {
         int delete(
                 @Parameters(paramLabel = "NAME") String bucket,
                 @Option(names = "--force", description = "Also delete its contents, except locked versions.")
-                        boolean force)
-                throws AdminFailure {
+                        boolean force,
+                @Option(
+                                names = "--wait",
+                                description =
+                                        "Wait until the contents are deleted. The exit code is 1 if locked versions remain.")
+                        boolean wait)
+                throws AdminFailure, InterruptedException {
             try (AdminClient client = admin.client()) {
                 JsonNode purge = client.ask("DELETE", force ? Map.of("force", "true") : Map.of(), "buckets", bucket);
+                while (wait && purge != null && purge.path("state").asString("").equals("RUNNING")) {
+                    admin.progress("Deleted " + purge.path("versions").asLong(0) + " versions, "
+                            + Table.text("bytes", purge.path("bytes")));
+                    Thread.sleep(POLL);
+                    JsonNode name = purge.path("bucket");
+                    purge = client.list(Map.of(), "purges")
+                            .valueStream()
+                            .filter(one -> one.path("bucket").equals(name))
+                            .findFirst()
+                            .orElse(null);
+                }
                 if (purge != null) {
                     admin.print(purge);
                 }
+                return wait && purge != null ? 1 : 0;
             }
-            return 0;
         }
 
         @Command(

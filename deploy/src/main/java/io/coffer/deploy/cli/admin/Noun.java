@@ -72,6 +72,9 @@ abstract class Noun implements Callable<Integer> {
 
     final int tellForced(boolean force, String method, String... path) throws AdminFailure {
         try (AdminClient client = admin.client()) {
+            if (force) {
+                admin.progress("Waiting for the store to finish");
+            }
             client.ask(method, flag("force", force), path);
         }
         return 0;

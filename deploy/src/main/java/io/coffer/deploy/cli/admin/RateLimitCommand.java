@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.admin;
 
+import io.coffer.common.unit.RateText;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import java.util.List;
 import java.util.Map;

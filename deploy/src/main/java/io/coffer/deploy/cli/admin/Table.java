@@ -59,7 +59,9 @@ public final class Table {
     }
 
     /** {@code accountId} becomes {@code ACCOUNT ID}. */
-    private static String heading(String name) {
+    private static String heading(String member) {
+        // "SIZE BYTES" would name a unit, but each cell has its own.
+        String name = member.equals("sizeBytes") ? "size" : member;
         StringBuilder out = new StringBuilder();
         for (int i = 0; i < name.length(); i++) {
             if (Character.isUpperCase(name.charAt(i))) {

@@ -1,6 +1,5 @@
 package io.coffer.deploy.cli.admin;
 
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -42,9 +41,6 @@ final class VerifyCommand implements Callable<Integer> {
     /** The refusals that may pass. The empty code stands for no answer at all. */
     private static final Set<String> PASSING = Set.of("", "ServiceUnavailable", "SlowDown");
 
-    /** Returns to the beginning of a terminal's line and erases it. */
-    private static final String ERASE_LINE = "\r\033[K";
-
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private AdminCommand admin;
@@ -73,8 +69,6 @@ final class VerifyCommand implements Callable<Integer> {
                 request.put("after", page.path("next").asString());
                 page = insist(client, request);
             }
-        } finally {
-            progress("");
         }
         if (admin.printsJson()) {
             summary.disks().forEach(disk -> printJson("disk", disk));
@@ -100,7 +94,6 @@ final class VerifyCommand implements Callable<Integer> {
     /** Returns whether another page follows. */
     private boolean show(JsonNode page, VerifySummary summary) {
         summary.add(page);
-        progress("");
         for (JsonNode object : page.path("objects")) {
             if (admin.printsJson()) {
                 printJson("object", object);
@@ -108,7 +101,7 @@ final class VerifyCommand implements Callable<Integer> {
                 admin.print(VerifyText.object(object));
             }
         }
-        progress(summary.progress() + ", at " + page.path("at").asString(""));
+        admin.progress(summary.progress() + ", at " + page.path("at").asString(""));
         return !page.path("next").asString("").isEmpty();
     }
 
@@ -120,7 +113,7 @@ final class VerifyCommand implements Callable<Integer> {
                 if (attempt == ATTEMPTS || !PASSING.contains(e.code())) {
                     throw new AdminFailure("the verification is incomplete: " + e.getMessage(), e.code());
                 }
-                progress("trying again: " + e.getMessage());
+                admin.progress("trying again: " + e.getMessage());
                 Thread.sleep(PAUSE);
             }
         }
@@ -128,16 +121,5 @@ final class VerifyCommand implements Callable<Integer> {
 
     private void printJson(String kind, JsonNode value) {
         admin.print(JsonMapper.shared().createObjectNode().set(kind, value).toString());
-    }
-
-    /** Replaces the line of progress, if a person is watching. It is cut so that it does not wrap. */
-    @SuppressWarnings("SystemConsoleNull") // since JDK 25 it is null again without a terminal
-    private void progress(String text) {
-        java.io.Console console = System.console();
-        if (console != null && console.isTerminal()) {
-            PrintWriter err = spec.commandLine().getErr();
-            err.print(ERASE_LINE + text.substring(0, Math.min(text.length(), 79)));
-            err.flush();
-        }
     }
 }

@@ -2,7 +2,7 @@ package io.coffer.deploy.cli.bench;
 
 import io.coffer.common.unit.DataSize;
 import io.coffer.common.unit.Durations;
-import java.io.Console;
+import io.coffer.deploy.cli.Progress;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -205,10 +205,7 @@ public final class BenchCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         BenchSettings settings = settings();
         Optional<ServerProcess> server = Optional.ofNullable(serverPid).map(ServerProcess::new);
-        boolean terminal = Optional.ofNullable(System.console())
-                .filter(Console::isTerminal)
-                .isPresent();
-        Optional<PrintStream> live = terminal ? Optional.of(System.err) : Optional.empty();
+        Optional<PrintStream> live = Progress.isWatched() ? Optional.of(System.err) : Optional.empty();
         BenchResult result = new BenchRun(settings, InstantSource.system(), server, live).run();
         PrintStream out = System.out;
         if (json) {

@@ -7,12 +7,14 @@ import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.common.io.DamagedFileException;
 import io.coffer.deploy.backup.RestoreOptions;
 import io.coffer.deploy.backup.RestoreSource;
+import io.coffer.deploy.cli.Progress;
 import io.coffer.deploy.cli.admin.AdminFailure;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -53,6 +55,14 @@ public final class ClusterCommand implements Callable<Integer> {
             defaultValue = "cluster",
             description = "The cluster's directory. Default: cluster")
     private String dir = "cluster";
+
+    @Option(
+            names = "--json",
+            scope = ScopeType.INHERIT,
+            description = "Print JSON, and other messages on standard error.")
+    private boolean json;
+
+    private Progress progress = new Progress(new PrintWriter(Writer.nullWriter()));
 
     @Override
     public Integer call() {
@@ -188,24 +198,18 @@ public final class ClusterCommand implements Callable<Integer> {
             name = "status",
             description = "Show each process's name, role, address, pid and state.",
             mixinStandardHelpOptions = true)
-    int status(@Option(names = "--json", description = "Print JSON.") boolean json) {
-        return with(LocalCluster::look, cluster -> {
-            if (json) {
-                out().println(document(cluster.status()));
-            } else {
-                print(cluster.status());
-            }
-        });
+    int status() {
+        return with(LocalCluster::look, cluster -> print(cluster.status()));
     }
 
     @Command(name = "stop", description = "Stop every process gracefully.", mixinStandardHelpOptions = true)
     int stop() {
-        return with(LocalCluster::stop);
+        return silently(LocalCluster::stop);
     }
 
     @Command(name = "kill", description = "Kill a process, as a crash would.", mixinStandardHelpOptions = true)
     int kill(@Parameters(paramLabel = "NODE") String node) {
-        return with(cluster -> cluster.kill(node));
+        return silently(cluster -> cluster.kill(node));
     }
 
     @Command(
@@ -213,7 +217,10 @@ public final class ClusterCommand implements Callable<Integer> {
             description = "Restart or start a process, and wait until it is ready.",
             mixinStandardHelpOptions = true)
     int restart(@Parameters(paramLabel = "NODE") String node) {
-        return with(cluster -> cluster.restart(node, System.getenv()));
+        return silently(cluster -> {
+            progress.show("Waiting for " + node);
+            cluster.restart(node, System.getenv());
+        });
     }
 
     @Command(
@@ -222,6 +229,7 @@ public final class ClusterCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true)
     int add(@Parameters(paramLabel = "ROLE", description = "metaserver, dataserver or gateway.") Node.Role role) {
         return with(cluster -> {
+            progress.show("Waiting for the new process");
             ClusterNode added = cluster.add(role, System.getenv());
             print(cluster.status().stream()
                     .filter(line -> line.node().equals(added))
@@ -234,7 +242,8 @@ public final class ClusterCommand implements Callable<Integer> {
             description = "Move a process's data to others, and remove it from the cluster permanently.",
             mixinStandardHelpOptions = true)
     int remove(@Parameters(paramLabel = "NODE") String node) {
-        return with(cluster -> {
+        return silently(cluster -> {
+            progress.show("Moving the data of " + node + " to other processes");
             boolean hasFiles = cluster.remove(node, System.getenv());
             out().println(node + " was removed"
                     + (hasFiles ? "; its files stay in " + new File(dir, node) + " until you delete them" : ""));
@@ -247,7 +256,7 @@ public final class ClusterCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true)
     int restore(@Mixin RestoreOptions from) {
         return with(cluster -> {
-            try (RestoreSource backup = from.open(out())) {
+            try (RestoreSource backup = from.open(out(), progress::show)) {
                 cluster.restore(backup, System.getenv());
             } catch (DamagedFileException | DamagedException e) {
                 throw RestoreOptions.refusalOfDamaged(e);
@@ -266,12 +275,24 @@ public final class ClusterCommand implements Callable<Integer> {
         LocalCluster open(String dir, String launcher) throws IOException;
     }
 
+    /** For an action without a table as its result. Its JSON is the state of the processes afterwards. */
+    private int silently(Action action) {
+        return with(cluster -> {
+            action.run(cluster);
+            if (json) {
+                print(cluster.status());
+            }
+        });
+    }
+
     private int with(Action action) {
         return with(LocalCluster::open, action);
     }
 
     private int with(Opening opening, Action action) {
+        progress = new Progress(spec.commandLine().getErr());
         try (LocalCluster cluster = opening.open(dir, launcher())) {
+            cluster.showProgress(progress::show);
             action.run(cluster);
             out().flush();
             return DONE;
@@ -300,11 +321,19 @@ public final class ClusterCommand implements Callable<Integer> {
         return launcher;
     }
 
+    /** The destination of text for people. Asking for it erases the line of progress. */
     private PrintWriter out() {
-        return spec.commandLine().getOut();
+        progress.show("");
+        return json ? spec.commandLine().getErr() : spec.commandLine().getOut();
     }
 
     private void print(List<LocalCluster.Line> lines) {
+        if (json) {
+            progress.show("");
+            spec.commandLine().getOut().println(document(lines));
+            spec.commandLine().getOut().flush();
+            return;
+        }
         for (LocalCluster.Line line : lines) {
             ClusterNode node = line.node();
             out().printf(

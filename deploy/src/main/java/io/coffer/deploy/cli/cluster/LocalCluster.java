@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** A cluster of processes in one directory of this host. Used by one command at a time: it holds the directory's lock. */
@@ -43,12 +44,18 @@ final class LocalCluster implements AutoCloseable {
     private final String path;
     private final String launcher;
     private final FileSystem.Lock lock;
+    private Consumer<String> progress = _ -> {};
 
     private LocalCluster(FileSystem directory, String path, String launcher, FileSystem.Lock lock) {
         this.directory = directory;
         this.path = path;
         this.launcher = launcher;
         this.lock = lock;
+    }
+
+    /** Has long work report its steps. */
+    void showProgress(Consumer<String> line) {
+        progress = line;
     }
 
     /** For a command that changes something; others of its kind are kept out meanwhile. */
@@ -124,6 +131,7 @@ final class LocalCluster implements AutoCloseable {
         List<ClusterNode> nodes = new ArrayList<>(layout.nodes());
         nodes.removeAll(deleted);
         if (!allExist(files, nodes)) {
+            progress.accept("Starting " + first.name() + ", which invites the other processes");
             NodeProcess founder = process(first);
             founder.start(files.config(first), variables);
             founder.awaitMetaserver(READY_TIMEOUT);
@@ -138,6 +146,8 @@ final class LocalCluster implements AutoCloseable {
             processes.add(process);
         }
         for (NodeProcess process : processes) {
+            progress.accept("Waiting for " + process.node().name() + " (" + (processes.indexOf(process) + 1) + " of "
+                    + processes.size() + ")");
             try {
                 process.awaitReady(READY_TIMEOUT);
             } catch (StartException e) {
@@ -281,6 +291,7 @@ final class LocalCluster implements AutoCloseable {
                 process(node).running().ifPresent(ProcessHandle::destroy);
             }
             for (ClusterNode node : nodes) {
+                progress.accept("Stopping " + node.name());
                 process(node).terminate(STOP_TIMEOUT);
             }
         }

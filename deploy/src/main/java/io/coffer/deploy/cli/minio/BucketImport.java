@@ -1,5 +1,7 @@
 package io.coffer.deploy.cli.minio;
 
+import io.coffer.deploy.client.StoreClient;
+import io.coffer.deploy.client.XmlDocuments;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
 import java.io.IOException;

@@ -1,9 +1,11 @@
 package io.coffer.deploy.cli.minio;
 
+import io.coffer.deploy.client.StoreClient;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** What an import has taken, and what it has left out or changed, with the reason. It never holds a secret. Used by one thread. */
 public final class ImportReport {
@@ -13,6 +15,12 @@ public final class ImportReport {
     private final Map<String, Integer> taken = new LinkedHashMap<>();
     private final List<Remark> notTaken = new ArrayList<>();
     private final List<Remark> changed = new ArrayList<>();
+    private final Consumer<String> progress;
+
+    /** @param progress gets a line for each item that was taken */
+    public ImportReport(Consumer<String> progress) {
+        this.progress = progress;
+    }
 
     /** How many things of each kind are now in the store. */
     public Map<String, Integer> taken() {
@@ -29,7 +37,7 @@ public final class ImportReport {
     }
 
     void took(String kind) {
-        taken.merge(kind, 1, Integer::sum);
+        progress.accept("Importing " + kind + " " + taken.merge(kind, 1, Integer::sum));
     }
 
     void left(String kind, String name, String reason) {

@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.minio;
 
+import io.coffer.deploy.client.StoreClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,5 +1,7 @@
 package io.coffer.deploy.cli.minio;
 
+import io.coffer.deploy.client.StoreClient;
+import io.coffer.deploy.client.XmlDocuments;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

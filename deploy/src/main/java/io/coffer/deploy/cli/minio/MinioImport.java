@@ -1,33 +1,20 @@
 package io.coffer.deploy.cli.minio;
 
-import io.coffer.gateway.core.outbound.Trust;
+import io.coffer.deploy.client.StoreClient;
 import java.io.IOException;
-import java.net.URI;
 import java.util.List;
 
 /** Imports exports of MinIO into the account of a key. Every step may be repeated, so an import that broke off is simply run again. */
 public final class MinioImport {
-    /**
-     * Where the import goes.
-     *
-     * @param accessKey a key with all rights of the account
-     * @param trust the certificate authorities for HTTPS
-     */
-    public record Target(URI s3, String region, String accessKey, String secretKey, Trust trust) {
-        @Override
-        public String toString() {
-            return s3.toString();
-        }
-    }
-
     private MinioImport() {}
 
     /**
+     * @param target the S3 address, and a key with all rights of the account
      * @param minioRoot the name of MinIO's root user, whose service accounts become keys of the account itself; empty to leave them out
      * @param report is filled on the way, so that it also tells how far an import came that broke off
      * @throws IOException if the store cannot be reached or fails
      */
-    public static void run(List<MinioExport> exports, Target target, String minioRoot, ImportReport report)
+    public static void run(List<MinioExport> exports, StoreClient.Target target, String minioRoot, ImportReport report)
             throws IOException {
         try (StoreClient store = new StoreClient(target)) {
             for (MinioExport export : exports) {

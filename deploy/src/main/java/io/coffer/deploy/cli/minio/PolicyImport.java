@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.minio;
 
+import io.coffer.deploy.client.StoreClient;
 import io.coffer.gateway.access.rights.BuiltInPolicies;
 import io.coffer.gateway.core.policy.MinioDialect;
 import java.io.IOException;

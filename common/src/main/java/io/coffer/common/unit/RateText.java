@@ -1,13 +1,11 @@
-package io.coffer.deploy.cli.admin;
-
-import io.coffer.common.unit.DataSize;
+package io.coffer.common.unit;
 
 /** Reads rates per second as people type them. A wrong text gives an {@link IllegalArgumentException} that names the cause. */
-final class RateText {
+public final class RateText {
     private RateText() {}
 
     /** Reads {@code 500} or {@code 500/s}. */
-    static long requests(String text) {
+    public static long requests(String text) {
         String amount = amount(text);
         if (!amount.matches("[0-9]{1,18}")) {
             throw new IllegalArgumentException("'" + text + "' is not a whole number of requests such as 500/s");
@@ -16,7 +14,7 @@ final class RateText {
     }
 
     /** Reads {@code 10MB/s}, {@code 10MiB}, {@code 100Mbit/s} or {@code 100Mbps}, and returns bytes. */
-    static long bytes(String text) {
+    public static long bytes(String text) {
         String amount = amount(text).replaceFirst("Bps$", "B").replaceFirst("bps$", "bit");
         if (amount.matches("[0-9. ]+(?i:[kmgt])b?")) {
             throw new IllegalArgumentException(

@@ -1,4 +1,4 @@
-package io.coffer.deploy.cli.minio;
+package io.coffer.deploy.client;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -19,11 +19,11 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /** Reads and writes small XML documents whose elements are not all known. Document types, and with them entities, are refused. */
-final class XmlDocuments {
+public final class XmlDocuments {
     private XmlDocuments() {}
 
     /** The root element; empty if the document is not well-formed. */
-    static Optional<Element> parse(byte[] xml) {
+    public static Optional<Element> parse(byte[] xml) {
         try {
             DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
@@ -37,7 +37,7 @@ final class XmlDocuments {
         }
     }
 
-    static byte[] write(Element document) {
+    public static byte[] write(Element document) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
             TransformerFactory.newDefaultInstance()
@@ -50,7 +50,7 @@ final class XmlDocuments {
     }
 
     /** All elements of a name below this one, at any depth. */
-    static List<Element> all(Element parent, String name) {
+    public static List<Element> all(Element parent, String name) {
         NodeList found = parent.getElementsByTagName(name);
         return IntStream.range(0, found.getLength())
                 .mapToObj(i -> (Element) found.item(i))
@@ -58,7 +58,7 @@ final class XmlDocuments {
     }
 
     /** The text of the first element of a name; empty if there is none. */
-    static String text(Element parent, String name) {
+    public static String text(Element parent, String name) {
         return all(parent, name).stream()
                 .findFirst()
                 .map(Element::getTextContent)
@@ -66,7 +66,7 @@ final class XmlDocuments {
     }
 
     /** Removes all elements of a name, and returns whether one of them said something. */
-    static boolean remove(Element parent, String name) {
+    public static boolean remove(Element parent, String name) {
         boolean said = false;
         for (Element element : all(parent, name)) {
             said |= !element.getTextContent().isBlank()

@@ -1,0 +1,58 @@
+package io.coffer.deploy.cli;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+
+/** One line on standard error that shows how far long work is. It appears only on a terminal, so logs and pipes stay clean. Thread-safe. */
+public final class Progress implements AutoCloseable {
+    /** Returns to the beginning of the line and erases it. */
+    private static final String ERASE_LINE = "\r\033[K";
+
+    /** A longer line would wrap in a narrow terminal, where it could not be erased. */
+    private static final int MAX_LENGTH = 79;
+
+    private final PrintWriter err;
+    private final boolean watched;
+    private String shown = "";
+
+    public Progress(PrintWriter err) {
+        this(err, isWatched());
+    }
+
+    Progress(PrintWriter err, boolean watched) {
+        this.err = err;
+        this.watched = watched;
+    }
+
+    /** Whether standard error is a terminal. Java's console tells only about the other two streams, so it is the fallback outside Linux. */
+    @SuppressWarnings("SystemConsoleNull") // since JDK 25 it is null again without a terminal
+    public static boolean isWatched() {
+        if ("dumb".equals(System.getenv("TERM"))) {
+            return false;
+        }
+        File stream = new File("/proc/self/fd/2");
+        try {
+            return stream.exists()
+                    ? stream.getCanonicalPath().matches("/dev/(pts/|tty|console).*")
+                    : System.console() != null;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Replaces the line. The empty text erases it, which must precede any other output. */
+    public synchronized void show(String text) {
+        if (watched && !text.equals(shown)) {
+            shown = text;
+            err.print(ERASE_LINE
+                    + text.substring(0, Math.min(text.length(), MAX_LENGTH)).replaceAll("\\p{Cc}", "?"));
+            err.flush();
+        }
+    }
+
+    @Override
+    public void close() {
+        show("");
+    }
+}

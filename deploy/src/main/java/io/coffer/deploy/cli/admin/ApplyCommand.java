@@ -1,0 +1,119 @@
+package io.coffer.deploy.cli.admin;
+
+import io.coffer.deploy.declared.Plan;
+import io.coffer.deploy.declared.StateFile;
+import io.coffer.deploy.declared.Store;
+import java.io.Console;
+import java.io.IOException;
+import java.net.URI;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import tools.jackson.databind.json.JsonMapper;
+
+/** {@code coffer admin apply}. */
+@Command(
+        name = "apply",
+        description =
+                "Create and update the tenants, accounts, buckets, users, keys, policies and limits that a file declares. Shows the difference first, and deletes nothing.",
+        mixinStandardHelpOptions = true)
+final class ApplyCommand implements Callable<Integer> {
+    @ParentCommand
+    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
+    private AdminCommand admin;
+
+    @Parameters(paramLabel = "FILE", description = "The declared state, in YAML.")
+    private String file = "";
+
+    @Option(names = "--dry-run", description = "Only show the difference.")
+    private boolean dryRun;
+
+    @Option(names = "--yes", description = "Do not ask for confirmation. Required without a terminal, and with --json.")
+    private boolean yes;
+
+    @Option(names = "--replace-secrets", description = "Give existing keys the declared secrets.")
+    private boolean replaceSecrets;
+
+    @Option(
+            names = "--s3",
+            paramLabel = "URL",
+            description = "The store's S3 address. Default: port 9000, if the admin API is at port 9001")
+    private @Nullable URI s3;
+
+    @Option(
+            names = "--region",
+            paramLabel = "REGION",
+            defaultValue = "us-east-1",
+            description = "The store's region. Default: us-east-1")
+    private String region = "";
+
+    @Override
+    public Integer call() throws AdminFailure, IOException {
+        StateFile state = StateFile.read(file, admin.environment());
+        try (Store store = new Store(admin.target(region), admin.s3Address(s3))) {
+            Plan plan = state.plan(store, replaceSecrets, admin::progress);
+            plan.changes().forEach(change -> tell(change.text()));
+            boolean applied = false;
+            try {
+                applied = apply(plan);
+            } finally {
+                if (admin.printsJson()) {
+                    admin.print(JsonMapper.shared()
+                            .createObjectNode()
+                            .putPOJO("changes", plan.changes())
+                            .put("applied", applied));
+                }
+            }
+        }
+        return 0;
+    }
+
+    /** Returns whether the changes were made. */
+    private boolean apply(Plan plan) throws AdminFailure {
+        if (!plan.conflicts().isEmpty()) {
+            throw new AdminFailure("nothing was changed, because the file conflicts with the store");
+        }
+        long size = plan.size();
+        String changes = size + (size == 1 ? " change" : " changes");
+        if (size == 0 || dryRun) {
+            tell(size == 0 ? "There is nothing to change." : "Without --dry-run, this makes " + changes + ".");
+            return !dryRun;
+        }
+        confirm(changes);
+        AtomicInteger begun = new AtomicInteger();
+        try {
+            plan.apply(change ->
+                    admin.progress("Applying " + begun.incrementAndGet() + " of " + size + ": " + change.item()));
+        } catch (IOException e) {
+            throw new AdminFailure("stopped after " + (begun.get() - 1) + " of " + changes + ", and can be run again: "
+                    + e.getMessage());
+        }
+        tell("Made " + changes + ".");
+        return true;
+    }
+
+    @SuppressWarnings("SystemConsoleNull") // since JDK 25 it is null again without a terminal
+    private void confirm(String changes) throws AdminFailure {
+        if (yes) {
+            return;
+        }
+        Console console = System.console();
+        if (console == null || !console.isTerminal() || admin.printsJson()) {
+            throw new AdminFailure("nothing was changed: confirm with --yes, or give --dry-run");
+        }
+        String answer = console.readLine("Make %s? [y/N] ", changes);
+        if (answer == null || !answer.strip().matches("(?i)y(es)?")) {
+            throw new AdminFailure("nothing was changed");
+        }
+    }
+
+    private void tell(String line) {
+        if (!admin.printsJson()) {
+            admin.print(line);
+        }
+    }
+}

@@ -1,0 +1,252 @@
+package io.coffer.deploy.client;
+
+import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.gateway.access.auth.RequestSigner;
+import io.coffer.gateway.access.auth.Secret;
+import io.coffer.gateway.access.request.QueryParameters;
+import io.coffer.gateway.api.admin.AdminService;
+import io.coffer.gateway.api.minio.BodyKey;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.outbound.PooledClient;
+import io.coffer.gateway.core.outbound.Trust;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.w3c.dom.Element;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Signed calls of S3, of MinIO's admin protocol and of the admin API, for work that goes through many items.
+ * A refusal of one thing is an {@link Answer}; a failure that would
+ * hit all further calls too is an {@link IOException}. Used by one thread.
+ */
+public final class StoreClient implements AutoCloseable {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final JsonMapper JSON = JsonMapper.shared();
+    private static final int NOT_IMPLEMENTED = 501;
+
+    /** Refusals that are about the key, the clock or the region. */
+    private static final Set<String> FATAL = Set.of(
+            "InvalidAccessKeyId", "SignatureDoesNotMatch", "RequestTimeTooSkewed", "AuthorizationHeaderMalformed");
+
+    private final Target target;
+    private final RequestSigner s3Signer;
+    private final RequestSigner adminSigner;
+    private final RequestSigner apiSigner;
+    private final SecureRandom random = new SecureRandom();
+    private final PooledClient http;
+
+    /** Derived at its first use, because that is slow. */
+    private @Nullable BodyKey bodyKey;
+
+    /**
+     * An address of a store, and the key that signs for it.
+     *
+     * @param sessionToken empty for a permanent key
+     * @param trust the certificate authorities for HTTPS
+     */
+    public record Target(
+            URI address, String region, String accessKey, String secretKey, String sessionToken, Trust trust) {
+        public Target withKey(String otherKey, String otherSecret) {
+            return new Target(address, region, otherKey, otherSecret, "", trust);
+        }
+
+        public Target at(URI other) {
+            return new Target(other, region, accessKey, secretKey, sessionToken, trust);
+        }
+
+        @Override
+        public String toString() {
+            return address.toString();
+        }
+    }
+
+    /** @param code of the error; empty for a success */
+    @SuppressWarnings("ArrayRecordComponent") // Answers are never compared.
+    public record Answer(int status, byte[] body, String code, String message) {
+        public boolean isOk() {
+            return status / 100 == 2;
+        }
+
+        public String reason() {
+            return code.isEmpty() ? "The store answered with status " + status + "." : code + ": " + message;
+        }
+    }
+
+    public StoreClient(Target target) {
+        this.target = target;
+        Secret secret = Secret.of(target.secretKey());
+        this.s3Signer = new RequestSigner(target.accessKey(), secret, target.region(), "s3");
+        this.adminSigner = new RequestSigner(target.accessKey(), secret, "", "s3");
+        this.apiSigner = new RequestSigner(
+                target.accessKey(), secret, target.region(), AdminService.SIGNING_SERVICES.getFirst());
+        this.http = new PooledClient(target.trust(), CONNECT_TIMEOUT);
+    }
+
+    /** @param subresource empty for the bucket itself */
+    public Answer bucket(String method, String bucket, String subresource, byte[] body) throws IOException {
+        return send(
+                s3Signer,
+                method,
+                '/' + bucket,
+                subresource.isEmpty() ? Map.of() : Map.of(subresource, ""),
+                Map.of(),
+                body);
+    }
+
+    public Answer createBucket(String bucket, Map<String, String> headers) throws IOException {
+        return send(s3Signer, "PUT", '/' + bucket, Map.of(), headers, new byte[0]);
+    }
+
+    /**
+     * Calls a route of the admin API. The target must be the admin address.
+     *
+     * @param path behind {@code /v1/}
+     * @param document empty for no body
+     */
+    public Answer api(String method, String path, Map<String, String> query, Map<String, ?> document)
+            throws IOException {
+        byte[] body = document.isEmpty() ? new byte[0] : JSON.writeValueAsBytes(document);
+        return send(apiSigner, method, "/v1/" + path, query, Map.of(), body);
+    }
+
+    /** Asks the admin API for the owner of the key. A refusal of the key is an answer here. */
+    public Answer whoAmI() throws IOException {
+        return ask(apiSigner, "GET", "/v1/whoami", Map.of(), Map.of(), new byte[0]);
+    }
+
+    public Answer admin(String method, String call, Map<String, String> query) throws IOException {
+        return admin(method, call, query, new byte[0]);
+    }
+
+    public Answer admin(String method, String call, Map<String, String> query, Object document) throws IOException {
+        return admin(method, call, query, JSON.writeValueAsBytes(document));
+    }
+
+    public Answer sealed(String method, String call, Map<String, String> query, Object document) throws IOException {
+        if (bodyKey == null) {
+            bodyKey = BodyKey.create(BodyKey.Algorithm.PBKDF2_AES, target.secretKey(), random);
+        }
+        return admin(method, call, query, bodyKey.seal(JSON.writeValueAsBytes(document), random));
+    }
+
+    private Answer admin(String method, String call, Map<String, String> query, byte[] body) throws IOException {
+        return send(adminSigner, method, "/minio/admin/v3/" + call, query, Map.of(), body);
+    }
+
+    public JsonNode json(Answer answer) throws IOException {
+        return json(answer.body());
+    }
+
+    public JsonNode unseal(Answer answer) throws IOException {
+        return json(BodyKey.of(answer.body(), target.secretKey())
+                .flatMap(key -> key.open(answer.body()))
+                .orElseThrow(() -> new IOException(target + " gave an answer that cannot be unsealed")));
+    }
+
+    private JsonNode json(byte[] body) throws IOException {
+        try {
+            return JSON.readTree(body);
+        } catch (JacksonException e) {
+            throw new IOException(target + " gave an answer that is not JSON", e);
+        }
+    }
+
+    private Answer send(
+            RequestSigner signer,
+            String method,
+            String path,
+            Map<String, String> parameters,
+            Map<String, String> headers,
+            byte[] body)
+            throws IOException {
+        Answer answer = ask(signer, method, path, parameters, headers, body);
+        if ((answer.status() >= 500 && answer.status() != NOT_IMPLEMENTED) || FATAL.contains(answer.code())) {
+            throw new IOException(target + " answered " + answer.reason());
+        }
+        return answer;
+    }
+
+    private Answer ask(
+            RequestSigner signer,
+            String method,
+            String path,
+            Map<String, String> parameters,
+            Map<String, String> headers,
+            byte[] body)
+            throws IOException {
+        QueryParameters query = new QueryParameters(parameters.entrySet().stream()
+                .map(one -> new QueryParameters.Parameter(one.getKey(), one.getValue()))
+                .toList());
+        Headers.Builder all = new Headers.Builder();
+        all.add("Content-MD5", Base64.getEncoder().encodeToString(ChecksumAlgorithm.MD5.digest(body)));
+        headers.forEach(all::add);
+        if (!target.sessionToken().isEmpty()) {
+            all.add("x-amz-security-token", target.sessionToken());
+        }
+        return answer(
+                exchange(signer.httpRequest(
+                        target.address(), method, path, query, all.build(), body, System.currentTimeMillis())),
+                signer.equals(apiSigner));
+    }
+
+    private HttpResponse<byte[]> exchange(HttpRequest request) throws IOException {
+        try {
+            return http.send(request, HttpResponse.BodyHandlers.ofByteArray(), TIMEOUT);
+        } catch (InterruptedIOException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new IOException(
+                    "can't reach " + target + ": "
+                            + (e.getMessage() == null ? "nothing answers there" : e.getMessage()),
+                    e);
+        }
+    }
+
+    private Answer answer(HttpResponse<byte[]> response, boolean ofApi) throws IOException {
+        byte[] body = response.body();
+        int status = response.statusCode();
+        if (status / 100 == 2 || body.length == 0) {
+            return new Answer(status, body, "", "");
+        }
+        if (new String(body, StandardCharsets.UTF_8).startsWith("{")) {
+            JsonNode error = json(body);
+            if (ofApi) {
+                JsonNode detail = error.path("error");
+                return new Answer(
+                        status,
+                        body,
+                        detail.path("code").asString(""),
+                        detail.path("message").asString(""));
+            }
+            if (!error.has("Code")) {
+                throw new IOException(target + " is not the S3 address of Coffer");
+            }
+            return new Answer(
+                    status,
+                    body,
+                    error.path("Code").asString(""),
+                    error.path("Message").asString(""));
+        }
+        Element error =
+                XmlDocuments.parse(body).orElseThrow(() -> new IOException(target + " answered with status " + status));
+        return new Answer(status, body, XmlDocuments.text(error, "Code"), XmlDocuments.text(error, "Message"));
+    }
+
+    @Override
+    public void close() {
+        http.close();
+    }
+}

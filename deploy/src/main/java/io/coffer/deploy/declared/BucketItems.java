@@ -1,0 +1,213 @@
+package io.coffer.deploy.declared;
+
+import io.coffer.deploy.client.StoreClient;
+import io.coffer.deploy.client.XmlDocuments;
+import io.coffer.gateway.core.json.JsonReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.w3c.dom.Element;
+import org.w3c.dom.Node;
+import tools.jackson.databind.JsonNode;
+
+/** The items of one bucket. */
+final class BucketItems {
+    private static final int NOT_FOUND = 404;
+
+    private final Items items;
+    private final String account;
+    private final DeclaredBucket declared;
+    private final String name;
+    private final Item bucket;
+
+    BucketItems(Items items, String account, DeclaredBucket declared) {
+        this.items = items;
+        this.account = account;
+        this.declared = declared;
+        this.name = declared.name();
+        this.bucket = Item.thing("bucket " + name, items.declared(Items.account(account)), this::compare);
+    }
+
+    /** Object lock needs versioning, and the policy comes last because it may deny the other changes. */
+    void add() {
+        items.add(bucket);
+        declared.protection().ifPresent(this::addProtection);
+        boolean locked = declared.objectLock().orElse(false);
+        declared.versioning().or(() -> Optional.of(true).filter(_ -> locked)).ifPresent(this::addVersioning);
+        if (locked) {
+            addDocument("object-lock", declared.lockXml());
+        }
+        declared.encryption().ifPresent(kind -> addDocument("encryption", declared.encryptionXml(kind)));
+        declared.lifecycle()
+                .forEach(rule -> addEntry(
+                        "lifecycle rule " + rule.id(),
+                        "lifecycle",
+                        DeclaredBucket.lifecycleXml(List.of(rule)),
+                        "Rule",
+                        "ID"));
+        declared.cors()
+                .forEach(rule -> addEntry(
+                        "CORS rule " + rule.id(), "cors", DeclaredBucket.corsXml(List.of(rule)), "CORSRule", "ID"));
+        declared.tags()
+                .forEach(tag ->
+                        addEntry("tag " + tag.key(), "tagging", DeclaredBucket.tagsXml(List.of(tag)), "Tag", "Key"));
+        declared.quota().ifPresent(quota -> items.add(quota.item(bucket, this::path)));
+        declared.rateLimit().ifPresent(rates -> items.add(rates.item(bucket, this::path)));
+        declared.policy().map(JsonReader::checkedTree).ifPresent(this::addPolicy);
+    }
+
+    private Finding compare(Store store) throws IOException {
+        store.requireS3();
+        if (!store.accountId(account).isEmpty() && !store.bucket(account, name).isMissingNode()) {
+            return Finding.SAME;
+        }
+        if (store.mayExist("buckets/" + name + "/quota")) {
+            return Finding.conflict("the name belongs to another account");
+        }
+        Map<String, String> headers = new HashMap<>();
+        declared.protection().ifPresent(policy -> headers.put("x-coffer-protection", policy));
+        declared.objectLock().filter(on -> on).ifPresent(_ -> headers.put("x-amz-bucket-object-lock-enabled", "true"));
+        return Finding.set(
+                "",
+                "for " + Items.account(account)
+                        + declared.protection().map(policy -> " with " + policy).orElse(""),
+                () -> Store.require(store.s3(account).createBucket(name, headers)));
+    }
+
+    /** The admin API knows a bucket that is unique only in its tenant as TENANT:NAME. */
+    private String path(Store store) throws IOException {
+        return "buckets/" + store.bucket(account, name).path("name").asString(name);
+    }
+
+    private void addProtection(String policy) {
+        items.add(bucket.part("protection", policy, store -> {
+            if (!store.mayExist("protection/policies/" + policy)) {
+                return Finding.conflict("the store has no protection policy " + policy);
+            }
+            String present = store.exists(bucket)
+                    ? store.bucket(account, name).path("protection").asString("")
+                    : policy;
+            return present.equalsIgnoreCase(policy)
+                    ? Finding.SAME
+                    : Finding.set(
+                            present,
+                            policy + ", which converts all objects",
+                            () -> store.send("POST", path(store) + "/convert", Map.of("policy", policy)));
+        }));
+    }
+
+    private void addVersioning(boolean enabled) {
+        items.add(bucket.part("versioning", String.valueOf(enabled), store -> {
+            String present = stored(store, "versioning")
+                    .map(document -> XmlDocuments.text(document, "Status"))
+                    .orElse("");
+            return present.equals("Enabled") == enabled
+                    ? Finding.SAME
+                    : Finding.set(
+                            present,
+                            enabled ? "Enabled" : "Suspended",
+                            () -> put(store, "versioning", utf8(DeclaredBucket.versioningXml(enabled))));
+        }));
+    }
+
+    /** A document that is replaced as a whole, unless the stored one has all its values. */
+    private void addDocument(String subresource, String xml) {
+        List<String> wanted = values(parse(xml));
+        items.add(bucket.part(subresource, xml, store -> {
+            List<String> present =
+                    stored(store, subresource).map(BucketItems::values).orElse(List.of());
+            return present.containsAll(wanted)
+                    ? Finding.SAME
+                    : Finding.set(
+                            String.join(", ", present),
+                            String.join(", ", wanted),
+                            () -> put(store, subresource, utf8(xml)));
+        }));
+    }
+
+    /**
+     * One entry of a document, whose other entries are kept.
+     *
+     * @param xml a document with only this entry
+     * @param key the element that identifies an entry
+     */
+    private void addEntry(String setting, String subresource, String xml, String element, String key) {
+        Element wanted = XmlDocuments.all(parse(xml), element).getFirst();
+        Function<Element, Optional<Element>> counterpart = document -> XmlDocuments.all(document, element).stream()
+                .filter(entry -> XmlDocuments.text(entry, key).equals(XmlDocuments.text(wanted, key)))
+                .findFirst();
+        items.add(bucket.part(setting, xml, store -> {
+            List<String> present = stored(store, subresource)
+                    .flatMap(counterpart)
+                    .map(BucketItems::values)
+                    .orElse(List.of());
+            if (present.equals(values(wanted))) {
+                return Finding.SAME;
+            }
+            return Finding.set(String.join(", ", present), String.join(", ", values(wanted)), () -> {
+                // Earlier items of this run have changed the document since the comparison.
+                Element document = read(store, subresource)
+                        .flatMap(XmlDocuments::parse)
+                        .filter(found -> !XmlDocuments.all(found, element).isEmpty())
+                        .orElseGet(() -> parse(xml));
+                Node parent = XmlDocuments.all(document, element).getFirst().getParentNode();
+                Node entry = document.getOwnerDocument().importNode(wanted, true);
+                counterpart
+                        .apply(document)
+                        .ifPresentOrElse(old -> parent.replaceChild(entry, old), () -> parent.appendChild(entry));
+                put(store, subresource, XmlDocuments.write(document));
+            });
+        }));
+    }
+
+    private void addPolicy(JsonNode policy) {
+        items.add(bucket.part("policy", policy.toString(), store -> {
+            Optional<JsonNode> present = (store.exists(bucket) ? read(store, "policy") : Optional.<byte[]>empty())
+                    .map(bytes -> JsonReader.checkedTree(new String(bytes, StandardCharsets.UTF_8)));
+            return present.equals(Optional.of(policy))
+                    ? Finding.SAME
+                    : Finding.set(
+                            present.map(JsonNode::toString).orElse(""),
+                            policy.toString(),
+                            () -> put(store, "policy", utf8(policy.toString())));
+        }));
+    }
+
+    private Optional<Element> stored(Store store, String subresource) throws IOException {
+        return store.exists(bucket) ? read(store, subresource).flatMap(XmlDocuments::parse) : Optional.empty();
+    }
+
+    private Optional<byte[]> read(Store store, String subresource) throws IOException {
+        StoreClient.Answer answer = store.s3(account).bucket("GET", name, subresource, new byte[0]);
+        return answer.status() == NOT_FOUND
+                ? Optional.empty()
+                : Optional.of(Store.require(answer).body());
+    }
+
+    private void put(Store store, String subresource, byte[] document) throws IOException {
+        Store.require(store.s3(account).bucket("PUT", name, subresource, document));
+    }
+
+    /** The values in an element, sorted, such as {@code Days 30}. */
+    private static List<String> values(Element parent) {
+        return XmlDocuments.all(parent, "*").stream()
+                .filter(element -> XmlDocuments.all(element, "*").isEmpty()
+                        && !element.getTextContent().isEmpty())
+                .map(element -> element.getTagName() + " " + element.getTextContent())
+                .sorted()
+                .toList();
+    }
+
+    private static Element parse(String xml) {
+        return XmlDocuments.parse(utf8(xml))
+                .orElseThrow(() -> new IllegalArgumentException("a setting of a bucket has a control character"));
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,150 @@
+package io.coffer.deploy.declared;
+
+import io.coffer.deploy.client.StoreClient;
+import io.coffer.gateway.access.identity.AccountKeys;
+import io.coffer.gateway.core.json.JsonReader;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/** The items of the keys and passwords of one account. Only MinIO's admin protocol creates a key with a chosen id and secret. */
+final class CredentialItems {
+    private static final Pattern ACCESS_KEY = Pattern.compile("[A-Za-z0-9_+.@-]{3,128}");
+    private static final Pattern SECRET = Pattern.compile("\\P{Cntrl}{8,128}");
+
+    /** MinIO's protocol would widen a declared policy to MinIO's meaning. So the key starts without rights, and the admin API sets its policy. */
+    private static final JsonNode NO_RIGHTS = JsonReader.checkedTree(
+            "{\"Version\":\"2012-10-17\",\"Statement\":[{\"Effect\":\"Deny\",\"Action\":\"*\",\"Resource\":\"*\"}]}");
+
+    private final Items items;
+    private final String account;
+    private final Secrets secrets;
+    private final Predicate<Item> mayReplaceSecret;
+
+    CredentialItems(Items items, String account, Secrets secrets, Predicate<Item> mayReplaceSecret) {
+        this.items = items;
+        this.account = account;
+        this.secrets = secrets;
+        this.mayReplaceSecret = mayReplaceSecret;
+    }
+
+    void add(Declaration.Account declared) {
+        declared.keys().forEach(key -> addKey(key, "", items.declared(Items.account(account))));
+        for (Declaration.User user : declared.users()) {
+            List<Item> owner = items.declared(Items.entity("user", account, user.name()));
+            secrets.read(user.password(), user.passwordVariable(), user.passwordFile())
+                    .ifPresent(password -> addPassword(owner.getFirst(), user.name(), password));
+            user.keys().forEach(key -> addKey(key, user.name(), owner));
+        }
+    }
+
+    /** People change their passwords, so the declared one is only the first. */
+    private void addPassword(Item owner, String user, String password) {
+        String path = "accounts/" + account + "/users/" + user;
+        items.add(owner.part(
+                "password",
+                "",
+                store -> store.exists(owner)
+                                && store.find(path).path("hasPassword").asBoolean(false)
+                        ? Finding.SAME
+                        : Finding.create(() -> store.send("PUT", path + "/password", Map.of("password", password)))));
+    }
+
+    /** @param user empty for a key of the account itself */
+    private void addKey(Declaration.Key key, String user, List<Item> owner) {
+        String id = secrets.read(key.accessKey(), key.accessKeyVariable(), key.accessKeyFile())
+                .orElseThrow();
+        String secret = secrets.read(key.secret(), key.secretVariable(), key.secretFile())
+                .orElseThrow();
+        String holder = user.isEmpty() ? Items.account(account) : Items.entity("user", account, user);
+        Declaration.require(
+                ACCESS_KEY.matcher(id).matches(),
+                "an access key of " + holder + " is not 3 to 128 letters, digits and _+.@-");
+        Declaration.require(!id.equals(user), "the access key " + id + " must differ from the name of its user");
+        Declaration.require(
+                SECRET.matcher(secret).matches(),
+                "the secret of key " + id + " is not one line of 8 to 128 characters");
+
+        Map<String, Object> fields = new HashMap<>(Map.of(
+                "targetUser",
+                user,
+                "accessKey",
+                id,
+                "secretKey",
+                secret,
+                "description",
+                key.description().orElse("")));
+        key.policy().ifPresent(_ -> fields.put("policy", NO_RIGHTS));
+        Item item = items.add(Item.thing("key " + id, owner, store -> {
+            // A caller that cannot see other accounts learns only at the creation that an id is taken.
+            JsonNode present = store.findVisible("keys/" + id);
+            if (!present.isMissingNode()) {
+                return compareOwner(store, present, user);
+            }
+            store.requireS3();
+            return user.isEmpty() && !store.actsAsRoot()
+                    ? Finding.conflict("only the account itself or an operator may create a key of the account")
+                    : Finding.set(
+                            "",
+                            "for " + holder,
+                            () -> Store.require(
+                                    store.s3(account).sealed("PUT", "add-service-account", Map.of(), fields)));
+        }));
+        items.add(new Item(
+                "secret of " + item.name(),
+                secret,
+                true,
+                List.of(item),
+                store -> store.exists(item) ? compareSecret(store, item, id, secret) : Finding.SAME));
+        key.policy()
+                .map(JsonReader::checkedTree)
+                .ifPresent(policy -> items.add(item.part("policy", policy.toString(), store -> {
+                    JsonNode present =
+                            store.exists(item) ? store.find("keys/" + id).path("policy") : MissingNode.getInstance();
+                    return present.equals(policy)
+                            ? Finding.SAME
+                            : Finding.set(
+                                    present.isObject() ? present.toString() : "",
+                                    policy.toString(),
+                                    () -> store.send("PATCH", "keys/" + id, Map.of("policy", policy)));
+                })));
+    }
+
+    private Finding compareOwner(Store store, JsonNode key, String user) throws IOException {
+        if (key.path("description").asString("").equals(AccountKeys.ROOT_KEY)) {
+            return Finding.conflict("this is the key that the store is started with");
+        }
+        return key.path("accountId").asString("-").equals(store.accountId(account))
+                        && key.path("user").asString("").equalsIgnoreCase(user)
+                ? Finding.SAME
+                : Finding.conflict("the access key belongs to somebody else");
+    }
+
+    private Finding compareSecret(Store store, Item key, String id, String secret) throws IOException {
+        StoreClient.Answer answer = store.tryKey(id, secret);
+        if (answer.isOk()) {
+            return Finding.SAME;
+        }
+        if (!answer.code().equals("SignatureDoesNotMatch")) {
+            return Finding.skip("it cannot be compared, because the key is refused. " + answer.reason());
+        }
+        if (!mayReplaceSecret.test(key)) {
+            return Finding.conflict("the key has another secret; 'coffer admin apply --replace-secrets' replaces it");
+        }
+        store.requireS3();
+        return Finding.set(
+                "the present secret",
+                "the declared secret",
+                () -> Store.require(store.s3(account)
+                        .sealed(
+                                "POST",
+                                "update-service-account",
+                                Map.of("accessKey", id),
+                                Map.of("newSecretKey", secret))));
+    }
+}

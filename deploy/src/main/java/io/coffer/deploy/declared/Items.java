@@ -1,0 +1,34 @@
+package io.coffer.deploy.declared;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Collects the items of a file in the order in which they are applied. */
+final class Items {
+    private final Map<String, Item> byName = new LinkedHashMap<>();
+
+    Item add(Item item) {
+        Declaration.require(byName.putIfAbsent(item.name(), item) == null, item.name() + " is declared twice");
+        return item;
+    }
+
+    /** Those of these items that the file declares. It may also refer to things that only the store has. */
+    List<Item> declared(String... names) {
+        return Stream.of(names).filter(byName::containsKey).map(byName::get).toList();
+    }
+
+    List<Item> all() {
+        return List.copyOf(byName.values());
+    }
+
+    static String account(String name) {
+        return "account " + name;
+    }
+
+    /** @param kind user, group or policy */
+    static String entity(String kind, String account, String name) {
+        return kind + " " + account + "/" + name;
+    }
+}

@@ -1,0 +1,46 @@
+package io.coffer.deploy.declared;
+
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.text.SavedText;
+import java.io.File;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads the values that a file gives inline, by a variable or by another file.
+ *
+ * @param directory that of the declaring file, for relative paths
+ */
+record Secrets(Map<String, String> environment, File directory) {
+    private static final int MAX_BYTES = 4096;
+
+    /** Empty if none of the three is given. A fault is an {@link IllegalArgumentException} that does not quote the value. */
+    Optional<String> read(Optional<String> inline, Optional<String> variable, Optional<String> file) {
+        return inline.or(() -> variable.map(this::ofVariable)).or(() -> file.map(this::ofFile));
+    }
+
+    private String ofVariable(String name) {
+        String value = SavedText.strip(environment.getOrDefault(name, ""));
+        Declaration.require(!value.isEmpty(), "the variable " + name + " is not set");
+        return value;
+    }
+
+    private String ofFile(String path) {
+        File file = new File(path).isAbsolute() ? new File(path) : new File(directory, path);
+        Declaration.require(file.isFile(), "there is no file " + file);
+        try {
+            String value = SavedText.strip(SavedText.decodeLeniently(
+                    RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_BYTES)));
+            Declaration.require(!value.isEmpty(), "the file " + file + " is empty");
+            return value;
+        } catch (IOException e) {
+            throw new IllegalArgumentException("the file " + file + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "Secrets[" + directory + "]";
+    }
+}

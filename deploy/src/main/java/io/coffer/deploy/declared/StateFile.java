@@ -1,0 +1,92 @@
+package io.coffer.deploy.declared;
+
+import io.coffer.common.config.ConfigException;
+import io.coffer.common.config.ConfigLoader;
+import io.coffer.common.config.ConfigSource;
+import java.io.File;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** A file of declared state that has passed all checks that need no store. See docs/use/declared-state.md. */
+public final class StateFile {
+    /** The name of the account that a server's start acts for. */
+    private static final String ROOT = "root";
+
+    /** A quarter of the entries that {@link AppliedItems} has room for, because it also keeps those of earlier files. */
+    private static final int MAX_ITEMS = 4000;
+
+    private final String path;
+    private final Declaration declaration;
+    private final Secrets secrets;
+
+    private StateFile(String path, Declaration declaration, Secrets secrets) {
+        this.path = path;
+        this.declaration = declaration;
+        this.secrets = secrets;
+    }
+
+    /** @throws IOException with one line that names the fault */
+    public static StateFile read(String path, Map<String, String> environment) throws IOException {
+        File file = new File(path).getAbsoluteFile();
+        if (!file.isFile()) {
+            throw new IOException("there is no file " + path);
+        }
+        try {
+            Declaration declaration =
+                    ConfigLoader.load(Declaration.class, ConfigSource.ofFile(path, Map.of(), Set.of()));
+            StateFile state = new StateFile(
+                    path, declaration, new Secrets(environment, new File(String.valueOf(file.getParent()))));
+            state.items(ROOT, _ -> false);
+            return state;
+        } catch (ConfigException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** The plan of the command, which compares every item. */
+    public Plan plan(Store store, boolean replaceSecrets, Consumer<String> progress) throws IOException {
+        return new Plan(items(store.ownAccount(), _ -> replaceSecrets), store, _ -> false, progress);
+    }
+
+    /** The plan of a server's start, which compares only new and changed items. It replaces the secrets of keys that earlier starts have applied. */
+    public Plan plan(Store store, AppliedItems applied, AppliedItems.Hashes hashes) throws IOException {
+        Predicate<Item> isSettled = item -> applied.includes(hashes.of(List.of(item)));
+        return new Plan(items(ROOT, isSettled), store, isSettled, _ -> {});
+    }
+
+    /** Whether a start has nothing to compare. */
+    public boolean isSettled(AppliedItems applied, AppliedItems.Hashes hashes) throws IOException {
+        return applied.includes(hashes.of(items(ROOT, _ -> false)));
+    }
+
+    /** Keys and passwords come last, so that nobody can sign in before the policies that restrict them are in place. */
+    private List<Item> items(String ownAccount, Predicate<Item> mayReplaceSecret) throws IOException {
+        Items items = new Items();
+        try {
+            declaration.tenants().forEach(tenant -> IdentityItems.addTenant(items, tenant));
+            List<Declaration.Account> accounts = new ArrayList<>(declaration.accounts());
+            accounts.forEach(account -> IdentityItems.addAccount(items, account));
+            accounts.add(declaration.ofCaller(ownAccount));
+            accounts.forEach(account -> new IdentityItems(items, account.name()).add(account));
+            accounts.forEach(account ->
+                    account.buckets().forEach(bucket -> new BucketItems(items, account.name(), bucket).add()));
+            accounts.forEach(
+                    account -> new CredentialItems(items, account.name(), secrets, mayReplaceSecret).add(account));
+            Declaration.require(
+                    items.all().size() <= MAX_ITEMS, "a file declares at most " + MAX_ITEMS + " things and settings");
+        } catch (IllegalArgumentException e) {
+            throw new IOException(path + ": " + e.getMessage(), e);
+        }
+        return items.all();
+    }
+
+    @Override
+    public String toString() {
+        return path;
+    }
+}

@@ -1,0 +1,48 @@
+package io.coffer.deploy.declared;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class StateFileTest {
+    @TempDir
+    Path directory;
+
+    /** A semicolon stands for the end of a line. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            buckets:;- name: photos;  versoning: true | :3: unknown key buckets[].versoning; the nearest known is buckets[].versioning
+            buckets:;- name: photos;- versioning: true | :3: buckets[].name is missing
+            buckets:;- name: photos;- name: a_b | :3: buckets[]: The name of a bucket has
+            buckets:;- name: photos;- name: photos | bucket photos is declared twice
+            buckets:;- name: photos;  versioning: false;  object-lock: true | object-lock needs versioning
+            buckets:;- name: photos;  policy: '{' | :3: buckets[]: policy:
+            buckets:;- name: photos;  lifecycle: [{id: a, expire-days: 0}] | :3: buckets[]: lifecycle:
+            buckets:;- name: photos;  quota: {bytes: much} | :3: buckets[].quota.bytes:
+            buckets:;- name: photos;  rate-limit: {bytes-in: 10M} | :3: buckets[].rate-limit.bytes-in: '10M' is ambiguous
+            policies:;- name: mine;  document: '{"Statement": 1}' | :3: policies[]: document:
+            policies:;- {name: readonly, document: '{}'} | belongs to a built-in policy
+            users:;- name: a/b | :2: users[]: name: 'a/b' is not
+            keys:;- {access-key: KEY} | :2: keys[]: give exactly one of secret,
+            keys:;- {access-key: KEY, secret: hush} | the secret of key KEY is not one line of 8 to 128 characters
+            keys:;- {access-key: KEY, secret: "hush-hush\\u00a0"} | :2: the value has
+            keys:;- {access-key: KEY, secret: '${NAME}'} | name a variable with secret-variable
+            keys:;- {access-key: KEY, secret-variable: UNSET} | the variable UNSET is not set
+            keys:;- {access-key: KEY, secret-file: absent} | there is no file
+            """)
+    void aFaultIsNamedWithoutQuotingASecret(String yaml, String message) throws IOException {
+        Path file = Files.writeString(directory.resolve("state.yaml"), yaml.replace(';', '\n'));
+
+        assertThatThrownBy(() -> StateFile.read(file.toString(), Map.of()))
+                .isInstanceOf(IOException.class)
+                .hasMessageStartingWith(file.toString())
+                .hasMessageContaining(message)
+                .hasMessageNotContaining("hush");
+    }
+}

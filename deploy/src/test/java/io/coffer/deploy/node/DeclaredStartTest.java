@@ -1,0 +1,99 @@
+package io.coffer.deploy.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coffer.common.suite.Suite;
+import io.coffer.deploy.cli.admin.AdminClient;
+import io.coffer.gateway.core.outbound.Trust;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag(Suite.FEATURES)
+final class DeclaredStartTest {
+    private static final String STATE = """
+            accounts:
+            - name: team
+              buckets:
+              - {name: photos, versioning: true, quota: {objects: %d}, lifecycle: [{id: a, expire-days: 1}, {id: b, prefix: b/, expire-days: 2}]}
+              - {name: logs, quota: {objects: 5}}
+              users:
+              - name: app
+                policies: [readwrite]
+                keys: [{access-key: KEPT, secret: %2$s}, {access-key: REVOKED, secret: %2$s}]
+            """;
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void gatewaysWithoutTheRootKeyApplyEachItemOnce() throws Exception {
+        Path file = Files.writeString(directory.resolve("state.yaml"), STATE.formatted(10, "first-secret"));
+        try (SmallCluster cluster = new SmallCluster(directory);
+                AdminClient admin = cluster.admin()) {
+            cluster.forgetRootKeys();
+            cluster.declare(file);
+            startTogether(cluster);
+            assertThat(admin.list(Map.of("account", "team", "users", "true"), "keys")
+                            .findValuesAsString("accessKey"))
+                    .containsExactlyInAnyOrder("KEPT", "REVOKED");
+            assertThat(objects(admin, "photos")).isEqualTo(10);
+
+            admin.tell("DELETE", "keys", "REVOKED");
+            admin.send("PATCH", Map.of("objects", 6), "buckets", "logs", "quota");
+            Files.writeString(file, STATE.formatted(20, "second-secret"));
+            cluster.startOtherGateway("gate0", "").close();
+            assertThat(objects(admin, "photos")).as("changed in the file").isEqualTo(20);
+            assertThat(objects(admin, "logs")).as("changed by an operator").isEqualTo(6);
+            assertThatThrownBy(() -> admin.get("keys", "REVOKED")).hasMessageContaining("REVOKED");
+
+            Files.writeString(file, STATE.formatted(10, "first-secret"));
+            try (RoleProcess older = cluster.startOtherGateway("gate1", "")) {
+                URI address = older.console().orElseThrow();
+                try (AdminClient app =
+                        new AdminClient(address, "KEPT", "second-secret", Trust.SYSTEM, InstantSource.system())) {
+                    assertThat(app.get("whoami").path("user").asString()).isEqualTo("app");
+                }
+            }
+            assertThat(objects(admin, "photos")).as("rolled back").isEqualTo(10);
+
+            Files.writeString(file, "accounts: [{name: other, users: [{name: u, groups: [none]}]}]");
+            assertThatThrownBy(() -> cluster.startOtherGateway("gate2", ""))
+                    .hasMessageContaining("conflict group none of user other/u");
+        }
+    }
+
+    private static void startTogether(SmallCluster cluster) throws Exception {
+        List<Callable<Boolean>> starts = new ArrayList<>();
+        for (String name : List.of("gate0", "gate1", "gate2")) {
+            String token = cluster.token("gateway");
+            starts.add(() -> {
+                try (RoleProcess _ = cluster.startOtherGateway(name, token);
+                        AdminClient admin = cluster.admin()) {
+                    return admin.get("keys", "REVOKED").path("enabled").asBoolean();
+                }
+            });
+        }
+        try (ExecutorService threads = Executors.newFixedThreadPool(starts.size())) {
+            for (Future<Boolean> started : threads.invokeAll(starts)) {
+                assertThat(started.get()).isTrue();
+            }
+        }
+    }
+
+    private static long objects(AdminClient admin, String bucket) throws Exception {
+        return admin.get("buckets", bucket, "quota").path("objects").asLong();
+    }
+}
