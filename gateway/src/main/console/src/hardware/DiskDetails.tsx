@@ -3,6 +3,7 @@ import { admin } from "../api/admin";
 import { bytes, count, sentence } from "../language/format";
 import { common } from "../ui/texts";
 import { Facts } from "../ui/values";
+import { DriveOfDisk } from "./Devices";
 import { AdoptDisk, DataEffect, RemoveDisk, ReplaceDisk, RetireDisk } from "./diskDialogs";
 import { type Disk, diskName, type Node } from "./inventory";
 import { Drain, DrainProgress } from "./outOfService";
@@ -32,6 +33,7 @@ export function DiskDetails({ disk, node, inventory, open, leave }: PanelProps &
         ]}
       />
       {advice && <Text size="sm">{advice}</Text>}
+      <DriveOfDisk disk={disk} node={node} />
       <DrainProgress disks={[disk]} />
       {inUse && node.draining && <Text size="sm">{t.drainedWithNode}</Text>}
       {inUse && !node.draining && (

@@ -6,6 +6,7 @@ import { FormDialog } from "../ui/Dialog";
 import { act } from "../ui/notices";
 import { common } from "../ui/texts";
 import { Facts } from "../ui/values";
+import { HostDevices } from "./Devices";
 import { DataEffect } from "./diskDialogs";
 import { LIVE, type Node, spaceOf, sum } from "./inventory";
 import { Drain, DrainProgress, Maintenance } from "./outOfService";
@@ -74,6 +75,7 @@ export function NodeDetails(props: Props) {
           </Group>
         </Group>
       ))}
+      {stores && node.state === "UP" && <HostDevices node={node} />}
     </>
   );
 }

@@ -3,6 +3,7 @@ import {
   Ban,
   Check,
   CircleDashed,
+  HeartCrack,
   Lock,
   type LucideIcon,
   RefreshCw,
@@ -23,6 +24,7 @@ export const CONDITIONS = {
   drainBlocked: { tone: "warning", icon: ArrowUpFromLine, urgent: true },
   drained: { tone: "neutral", icon: CircleDashed, urgent: true },
   maintenance: { tone: "neutral", icon: Wrench, urgent: false },
+  failing: { tone: "warning", icon: HeartCrack, urgent: true },
   slow: { tone: "warning", icon: Snail, urgent: true },
   nearlyFull: { tone: "warning", icon: TriangleAlert, urgent: false },
   full: { tone: "warning", icon: Lock, urgent: true },
@@ -63,6 +65,7 @@ export function conditionOfDisk(
   if (drain?.state === "BLOCKED") return "drainBlocked";
   if (disk.draining) return "draining";
   if (disk.state === "READ_ONLY") return fill > FULL ? "full" : "readOnly";
+  if (disk.smart === "WARNING" || disk.smart === "FAILING") return "failing";
   if (disk.slow) return "slow";
   if (filling) return "rebuilding";
   return fill > NEARLY_FULL ? "nearlyFull" : "healthy";

@@ -1,5 +1,6 @@
 package io.coffer.deploy;
 
+import io.coffer.deploy.cli.HardwareAgentCommand;
 import io.coffer.deploy.cli.RestoreCommand;
 import io.coffer.deploy.cli.RoleCommands;
 import io.coffer.deploy.cli.ServerCommand;
@@ -38,6 +39,7 @@ public final class Coffer implements Callable<Integer> {
             RoleCommands.Gateway.class,
             RoleCommands.Metaserver.class,
             RoleCommands.Dataserver.class,
+            HardwareAgentCommand.class,
             ClusterCommand.class,
             RestoreCommand.class,
             BenchCommand.class);

@@ -41,6 +41,7 @@ export const de: typeof en = {
     drainBlocked: "Leeren blockiert",
     drained: "Geleert",
     maintenance: "In Wartung",
+    failing: "SMART-Warnung",
     slow: "Langsam",
     nearlyFull: "Fast voll",
     full: "Voll",
@@ -59,6 +60,8 @@ export const de: typeof en = {
     drainBlocked: "",
     drained: "",
     maintenance: "Der Knoten ist in Wartung, daher werden seine Daten nicht neu aufgebaut, solange er aus ist.",
+    failing:
+      "Das Laufwerk zeigt Anzeichen eines Ausfalls, arbeitet aber noch. Leeren Sie die Platte, und ersetzen Sie sie dann.",
     slow: "Die Platte ist viel langsamer als die anderen und wird beim Lesen und Schreiben möglichst gemieden. Prüfen Sie Platte und Kabel, und leeren Sie die Platte, wenn sie langsam bleibt.",
     nearlyFull:
       "Weniger als ein Zehntel ist frei. Fügen Sie Platten hinzu oder löschen Sie Objekte, bevor sie voll ist.",
@@ -75,6 +78,24 @@ export const de: typeof en = {
     lost: "Seine Daten werden auf anderen Knoten aufgebaut, soweit Platz ist. Starten Sie ihn wieder, oder fügen Sie einen Dataserver hinzu und entfernen Sie diesen, sobald er leer ist.",
     replaced:
       "Dieser Eintrag verschwindet, sobald kein Volume ihn mehr braucht. Erscheint die neue Platte nicht binnen einer Minute, starten Sie ihren Server neu.",
+  },
+  devices: {
+    model: "Modell",
+    serial: "Seriennummer",
+    slot: "Schacht",
+    finding: "Befund",
+    defects: "Defekte",
+    read: "Letzte Messung",
+    otherDrives: "Weitere Laufwerke",
+    locate: "Orten",
+    locateEffect: "Schaltet die LED am Schacht des Laufwerks ein.",
+    ledOff: "LED aus",
+    ledIsOn: "Die LED am Schacht des Laufwerks leuchtet.",
+    ledIsOff: "Die LED ist aus.",
+    noAgent:
+      "Starten Sie coffer-hardware.service auf diesem Host, um den Zustand seiner Laufwerke und Sensoren zu sehen.",
+    health: { UNKNOWN: "Unbekannt", GOOD: "Gut", WARNING: "Warnung", FAILING: "Kritisch" },
+    kinds: { POWER_SUPPLY: "Netzteile", FAN: "Lüfter", TEMPERATURE: "Temperatur" },
   },
   attention: "Braucht Aufmerksamkeit",
   whatToDo: "Was ist zu tun?",

@@ -11,6 +11,7 @@ import io.coffer.gateway.feature.delivery.cache.ObjectCache;
 import io.coffer.gateway.feature.domain.Domains;
 import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.health.ClusterHealth;
+import io.coffer.gateway.feature.health.HardwareInventory;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.quota.QuotaSurvey;
@@ -88,6 +89,7 @@ final class FeatureLayer {
         health = new ClusterHealth(new ClusterHealth.Parts(
                 metadata,
                 store::disksOf,
+                new HardwareInventory(metadata, parts.stores()),
                 store.protections.configured(),
                 parts.copied(),
                 backups,

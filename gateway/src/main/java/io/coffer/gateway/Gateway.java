@@ -240,6 +240,7 @@ public final class Gateway implements Measured {
                 features.health.job(),
                 certificates().job(self),
                 features.history.job(() -> features.storageSampler.objects().orElse(Sample.Levels.UNKNOWN))));
+        jobs.add(features.health.hardware().job());
         jobs.add(features.quotaSurvey.job(share));
         jobs.add(features.verifier.background().job(share));
         access.federation.job(share).ifPresent(jobs::add);

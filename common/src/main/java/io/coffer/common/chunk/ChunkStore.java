@@ -1,5 +1,6 @@
 package io.coffer.common.chunk;
 
+import io.coffer.common.hardware.HardwareReport;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
@@ -136,6 +137,20 @@ public interface ChunkStore {
 
     /** The disk's state and space as it is now. */
     List<DiskStatus> disks() throws ChunkException;
+
+    /** The drives and sensors of the node's host. A node of an older release reports none. */
+    default HardwareReport hardware() throws ChunkException {
+        return HardwareReport.NONE;
+    }
+
+    /**
+     * Turns the locate LED of the drive with this serial number on or off.
+     *
+     * @throws ChunkException UNAVAILABLE, with the reason for an operator
+     */
+    default void setLocateLed(String serial, boolean on) throws ChunkException {
+        throw new ChunkException(ChunkError.UNAVAILABLE, "its node cannot switch LEDs");
+    }
 
     /** About how many bytes the node has moved for requests of clients since it started, or {@link #UNKNOWN}. Repair yields to them. */
     default long clientBytes() throws ChunkException {

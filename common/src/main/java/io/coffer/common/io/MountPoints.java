@@ -75,7 +75,8 @@ public final class MountPoints {
                 .collect(Collectors.toSet());
     }
 
-    private static String unescape(String field) {
+    /** Decodes a path from a table of mounts. */
+    public static String unescape(String field) {
         return ESCAPE.matcher(field)
                 .replaceAll(code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 8))));
     }

@@ -29,9 +29,11 @@ public enum JobKind {
     DISK_REPORTS(Ownership.LEADER, Pause.REFUSED, "", "Records the state and free space of disks."),
     DOMAIN_WATCH(
             Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Follows changes to custom domains and their certificates."),
+    DRIVE_RECORDS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the model, serial number and slot of each disk."),
     ERASURE_CODING(Ownership.SHARE, Pause.ALLOWED, "extents", "Erasure-codes temporarily replicated extents."),
     GROUP_MEMBERSHIP(Ownership.LEADER, Pause.REFUSED, "", "Moves the members and leaders of metadata groups."),
     GROUP_VERSIONS(Ownership.LEADER, Pause.REFUSED, "", "Raises metadata groups to the cluster version."),
+    HARDWARE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Reads the drives and sensors of a dataserver's host."),
     HISTORY(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the requests and the capacity of each minute."),
     IDENTITY_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Follows changes to keys, users and policies."),
     JOB_LATENESS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Measures the lateness of the jobs of a process."),
@@ -149,9 +151,9 @@ public enum JobKind {
         return pause == Pause.ALLOWED;
     }
 
-    /** False for the registration of dataservers, which have no access to named values, and for the upkeep of connections. */
+    /** False for the jobs of dataservers, which have no access to named values, and for the upkeep of connections. */
     public boolean isReported() {
-        return this != REGISTRATION && this != RELAY;
+        return this != REGISTRATION && this != HARDWARE && this != RELAY;
     }
 
     /** The unit of its progress; empty if it reports none. */

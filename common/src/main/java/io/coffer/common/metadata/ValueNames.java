@@ -31,6 +31,7 @@ public final class ValueNames {
     public static final String JOB_CURSOR = listed("job-cursor/");
     public static final String HISTORY = listed("history/");
     public static final String CERTIFICATES = listed("certificates/");
+    public static final String DRIVES = listed("drives/");
     public static final String BRANDING = listed("branding");
     public static final String DECLARED_STATE = listed("declared-state");
     public static final String PRICES = listed("prices");

@@ -10,12 +10,15 @@ import io.coffer.common.chunk.Deletion;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.chunk.LocatedChunk;
 import io.coffer.common.cluster.RepairReport;
+import io.coffer.common.hardware.HardwareReport;
+import io.coffer.common.hardware.HostHardware;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.trace.Work;
 import io.coffer.dataserver.disk.HangWatch;
 import io.coffer.dataserver.format.ChunkKey;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * refused.
  */
 public final class LocalChunkStore implements OwnChunks {
+    private volatile HostHardware host = HostHardware.NONE;
+
     /** Replaced as a whole when a disk joins. */
     private volatile Map<DiskId, ChunkDisk> disks = Map.of();
 
@@ -300,6 +305,25 @@ public final class LocalChunkStore implements OwnChunks {
         return disks.values().stream()
                 .flatMap(disk -> disk.doubts().pending().stream())
                 .toList();
+    }
+
+    /** Answers the questions about the host's hardware from now on. */
+    public void reportHardware(HostHardware hardware) {
+        host = hardware;
+    }
+
+    @Override
+    public HardwareReport hardware() {
+        return host.report();
+    }
+
+    @Override
+    public void setLocateLed(String serial, boolean on) throws ChunkException {
+        try {
+            host.setLocateLed(serial, on);
+        } catch (IOException e) {
+            throw new ChunkException(ChunkError.UNAVAILABLE, String.valueOf(e.getMessage()), e);
+        }
     }
 
     @Override

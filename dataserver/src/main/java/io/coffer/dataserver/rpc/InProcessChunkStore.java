@@ -11,6 +11,7 @@ import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.chunk.Deletion;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.concurrent.Threads;
+import io.coffer.common.hardware.HardwareReport;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
@@ -207,6 +208,16 @@ public final class InProcessChunkStore implements OwnChunks, AutoCloseable {
     @Override
     public List<ChunkAddress> absent(List<ChunkAddress> chunks) throws ChunkException {
         return ask(chunks.getFirst().disk(), READ, () -> store.absent(chunks));
+    }
+
+    @Override
+    public HardwareReport hardware() {
+        return store.hardware();
+    }
+
+    @Override
+    public void setLocateLed(String serial, boolean on) throws ChunkException {
+        store.setLocateLed(serial, on);
     }
 
     @Override

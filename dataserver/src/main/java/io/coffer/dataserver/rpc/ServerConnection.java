@@ -413,9 +413,23 @@ final class ServerConnection implements FrameReceiver {
                 READ,
                 disks.getRequest(),
                 disks.getTimeoutMillis(),
-                () -> ChunkCodec.encodeStatuses(service.store().disks()).toBuilder()
-                        .setClientBytes(service.store().clientBytes())
-                        .build());
+                () -> disks.getHardware()
+                        ? hardware(disks)
+                        : ChunkCodec.encodeStatuses(service.store().disks()).toBuilder()
+                                .setClientBytes(service.store().clientBytes())
+                                .build());
+    }
+
+    private ChunkMessages.DiskList hardware(ChunkMessages.Disks request) throws ChunkException {
+        if (request.hasLocateLed()) {
+            service.store()
+                    .setLocateLed(
+                            request.getLocateLed().getSerial(),
+                            request.getLocateLed().getOn());
+        }
+        return ChunkMessages.DiskList.newBuilder()
+                .setHardware(service.store().hardware().toMessage())
+                .build();
     }
 
     private void fence(int stream, ChunkMessages.Fence fence) throws ProtocolException {

@@ -17,6 +17,7 @@ import io.coffer.dataserver.repair.RepairEngine;
 import io.coffer.dataserver.repair.RepairQueue;
 import io.coffer.dataserver.repair.RunningRepair;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.hardware.HardwareWatch;
 import io.coffer.metaserver.MetaServer;
 import java.time.Duration;
 import java.util.List;
@@ -105,6 +106,10 @@ public final class DataserverRole {
         RunningRepair repair =
                 context.resources().add(data.startRepair(context.node(), stores, map, group, pace, repairs));
         context.resources().add(data.awaitMissingDisks(context.node(), group));
+        HardwareWatch hardware = new HardwareWatch(data::disks);
+        data.chunkStore().reportHardware(hardware);
+        context.resources().add(context.scheduler().start(hardware.job()));
+        context.metrics().observe(hardware);
         context.metrics().observe(data);
         context.metrics().observe(repair.engine());
     }

@@ -33,12 +33,12 @@ final class ConfigurationPageTest {
     private static final String INTRODUCTION = """
             # Configuration
 
-            This page lists the settings of `coffer server`, `gateway`, `metaserver` and `dataserver`. [Configure](../deploy/configure.md) explains how
+            This page lists the settings of `coffer server`, `gateway`, `metaserver` and `dataserver`, and of the agent `coffer hardware`. [Configure](../deploy/configure.md) explains how
             they are read and how values are written. [`coffer node`](../deploy/node.md) accepts the settings of all three roles besides its own. A blank default means that the setting is empty. `[]` marks a list of sections, which only a
             file can set.
 
             `s3.profile` names a built-in [profile](../use/profiles.md), such as `nhn` or `backup`, and every [profile setting](switches.md) is also a
-            key of the configuration. All processes except dataservers accept these keys, which are not repeated here.
+            key of the configuration. All servers except dataservers accept these keys, which are not repeated here.
 
             `ConfigurationPageTest` generates this page from the comments of the configuration records.
             """;

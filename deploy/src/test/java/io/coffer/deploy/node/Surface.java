@@ -7,6 +7,7 @@ import io.coffer.deploy.cli.ServerCommand;
 import io.coffer.deploy.cli.admin.AdminClient;
 import io.coffer.deploy.config.DataserverConfig;
 import io.coffer.deploy.config.GatewayConfig;
+import io.coffer.deploy.config.HardwareConfig;
 import io.coffer.deploy.config.MetaserverConfig;
 import io.coffer.deploy.config.RolesConfig;
 import io.coffer.deploy.config.ServerConfig;
@@ -43,7 +44,8 @@ public final class Surface {
             Map.entry("gateway", GatewayConfig.class),
             Map.entry("metaserver", MetaserverConfig.class),
             Map.entry("dataserver", DataserverConfig.class),
-            Map.entry("node", RolesConfig.class));
+            Map.entry("node", RolesConfig.class),
+            Map.entry("hardware", HardwareConfig.class));
 
     private static final Pattern LABEL = Pattern.compile("[{,](\\w+)=\"");
 

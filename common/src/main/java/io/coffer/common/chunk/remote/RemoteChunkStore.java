@@ -17,6 +17,7 @@ import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.chunk.wire.OutboundFrame;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.concurrent.CoarseWait;
+import io.coffer.common.hardware.HardwareReport;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
@@ -370,6 +371,31 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
     @Override
     public long clientBytes() throws ChunkException {
         return askDisks(disks -> disks.hasClientBytes() ? disks.getClientBytes() : UNKNOWN);
+    }
+
+    @Override
+    public HardwareReport hardware() throws ChunkException {
+        return HardwareReport.fromMessage(
+                askHardware(ChunkMessages.Disks.newBuilder()).getHardware());
+    }
+
+    @Override
+    public void setLocateLed(String serial, boolean on) throws ChunkException {
+        ChunkMessages.Disks.Builder head = ChunkMessages.Disks.newBuilder()
+                .setLocateLed(ChunkMessages.Disks.LocateLed.newBuilder()
+                        .setSerial(serial)
+                        .setOn(on));
+        if (!askHardware(head).hasHardware()) {
+            throw new ChunkException(ChunkError.UNAVAILABLE, "its node runs an older release");
+        }
+    }
+
+    private ChunkMessages.DiskList askHardware(ChunkMessages.Disks.Builder head) throws ChunkException {
+        return call(
+                FrameType.DISKS,
+                head.setHardware(true).setTimeoutMillis(syncMillis()).build(),
+                ChunkMessages.DiskList::parseFrom,
+                client.options().commitTimeout());
     }
 
     private <T> T askDisks(Function<ChunkMessages.DiskList, T> wanted) throws ChunkException {

@@ -64,6 +64,7 @@ public final class AdminCommand implements Callable<Integer> {
             NodeCommand.Nodes.class,
             NodeCommand.Metaservers.class,
             NodeCommand.Disks.class,
+            HardwareCommand.class,
             OrphanCommand.class,
             JobCommand.class,
             ProfileCommand.class,

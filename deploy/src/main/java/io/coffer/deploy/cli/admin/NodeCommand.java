@@ -176,7 +176,19 @@ final class NodeCommand {
                             "slow",
                             "totalBytes",
                             "freeBytes",
+                            "model",
+                            "serial",
+                            "slot",
+                            "smart",
                             "reason"));
+        }
+
+        @Command(name = "locate", description = "Turn on the LED of a disk's bay.", mixinStandardHelpOptions = true)
+        int locate(
+                @Parameters(paramLabel = "DISK", description = ID_OR_PATH) String disk,
+                @Option(names = "--off", description = "Turn it off.") boolean off)
+                throws AdminFailure {
+            return tell(off ? "DELETE" : "PUT", "disks", idOf(disk), "locate");
         }
 
         @Command(

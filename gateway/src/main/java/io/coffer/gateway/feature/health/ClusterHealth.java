@@ -59,6 +59,7 @@ public final class ClusterHealth implements Measured {
     public record Parts(
             MetadataService metadata,
             Function<NodeId, Optional<List<DiskStatus>>> disks,
+            HardwareInventory hardware,
             String policy,
             BooleanSupplier copied,
             BackupJobs backups,
@@ -131,6 +132,7 @@ public final class ClusterHealth implements Measured {
                 metadata.query(new ClusterQuery.GetClusterId()),
                 disks,
                 dataservers,
+                parts.hardware().survey(map, dataservers.answers()::containsKey),
                 dataservers.outlook(map, RepairSurvey.standIns(metadata, map, silent)),
                 silent,
                 GroupSize.wanted(map, List.of(parts.policy())),
@@ -157,6 +159,10 @@ public final class ClusterHealth implements Measured {
         } catch (BackupException e) {
             return new BackupHealth(0, false, String.valueOf(e.getMessage()));
         }
+    }
+
+    public HardwareInventory hardware() {
+        return parts.hardware();
     }
 
     public CertificateInventory certificates() {

@@ -4,7 +4,9 @@ import io.coffer.common.backup.job.BackupHealth;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.hardware.HardwareReport;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.job.JobReport;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.HeldOrphans;
@@ -29,6 +31,7 @@ public record Findings(
         ClusterIdReply identity,
         List<Disk> disks,
         RepairSurvey dataservers,
+        Map<NodeId, HardwareReport> hardware,
         RepairOutlook repair,
         Set<GroupId> silentGroups,
         int groupSize,
@@ -43,6 +46,7 @@ public record Findings(
     public List<Alarm> alarms() {
         return Stream.of(
                         HardwareAlarms.of(this),
+                        HostAlarms.of(this),
                         DrainAlarms.of(map, dataservers),
                         RedundancyAlarms.of(this),
                         UpkeepAlarms.of(this))

@@ -4,6 +4,8 @@ import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.hardware.Drive;
+import io.coffer.common.hardware.HardwareReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -135,6 +137,13 @@ final class HardwareAlarms {
     }
 
     private void add(AlarmKind kind, Disk disk, String problem, String remedy) {
-        alarms.add(kind.of(Wording.of(found.map(), disk), problem, remedy).at(disk));
+        String drive = found.hardware()
+                .getOrDefault(disk.node(), HardwareReport.NONE)
+                .disks()
+                .getOrDefault(disk.id(), Drive.UNKNOWN)
+                .describe();
+        boolean named = !drive.isEmpty() && kind != AlarmKind.DISK_FULL && kind != AlarmKind.DISK_NEARLY_FULL;
+        alarms.add(kind.of(Wording.of(found.map(), disk), named ? problem + " Drive: " + drive + "." : problem, remedy)
+                .at(disk));
     }
 }

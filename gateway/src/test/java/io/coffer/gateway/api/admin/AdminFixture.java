@@ -3,8 +3,10 @@ package io.coffer.gateway.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.backup.job.BackupJobs;
+import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.metadata.account.Account;
@@ -52,6 +54,7 @@ import io.coffer.gateway.feature.delivery.StoredOwners;
 import io.coffer.gateway.feature.domain.Domains;
 import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.health.ClusterHealth;
+import io.coffer.gateway.feature.health.HardwareInventory;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.quota.QuotaSurvey;
@@ -82,8 +85,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -106,6 +111,7 @@ abstract class AdminFixture {
             new SecretSealer(ClusterKey.make(new SecureRandom()).sealer(new SecureRandom()));
     final AccountKeys accounts = new AccountKeys(metadata, sealer, new SecureRandom());
     final List<DiskStatus> diskStatuses = new ArrayList<>();
+    final Map<NodeId, ChunkStore> hosts = new ConcurrentHashMap<>();
     volatile boolean nodesAnswer = true;
     Optional<String> notReady = Optional.empty();
     boolean copied = true;
@@ -148,6 +154,7 @@ abstract class AdminFixture {
     final ClusterHealth health = new ClusterHealth(new ClusterHealth.Parts(
             metadata,
             node -> this.nodesAnswer ? Optional.of(diskStatuses) : Optional.empty(),
+            new HardwareInventory(metadata, node -> Optional.ofNullable(hosts.get(node))),
             "replica-3",
             () -> copied,
             backups,

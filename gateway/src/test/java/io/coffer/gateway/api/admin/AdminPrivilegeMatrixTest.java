@@ -278,6 +278,10 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             F         POST tokens {'role':'gateway'}
             FO        DELETE tokens/t
             FOR       GET disks
+            FOR       GET drives
+            FOR       GET sensors
+            FO        PUT disks/d/locate
+            FO        DELETE disks/d/locate
             FO        POST disks/d/replace
             FO        POST disks/d/adopt
             FO        DELETE disks/d

@@ -21,7 +21,8 @@ public final class ClusterRoutes {
     public static List<Route> of(AdminParts parts) {
         BackupOperations backups = new BackupOperations(parts);
         OrphanOperations orphans = new OrphanOperations(parts.metadata());
-        DiskOperations disks = new DiskOperations(parts.metadata(), parts.disks());
+        DiskOperations disks = new DiskOperations(
+                parts.metadata(), parts.disks(), parts.health().hardware());
         ClusterOperations cluster = new ClusterOperations(parts, disks);
         return Stream.of(
                         health(cluster, new RepairOperations(parts), new VerifyOperations(parts.verifier())),
@@ -30,6 +31,7 @@ public final class ClusterRoutes {
                         tokens(new TokenOperations(parts)),
                         disks(disks, orphans),
                         DrainRoutes.of(parts),
+                        new HardwareOperations(parts).routes(),
                         new LostVolumeOperations(parts).routes(),
                         new VerificationOperations(parts.verifier()).routes(),
                         backups(backups),

@@ -7,6 +7,10 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairStatus;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.hardware.Condition;
+import io.coffer.common.hardware.Drive;
+import io.coffer.common.hardware.DriveHealth;
+import io.coffer.common.hardware.HardwareReport;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
@@ -18,6 +22,7 @@ import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.health.DiskStates;
+import io.coffer.gateway.feature.health.HardwareInventory;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,9 +37,14 @@ import java.util.stream.Stream;
 final class DiskOperations {
     private final MetadataService metadata;
     private final Function<NodeId, Optional<List<DiskStatus>>> statuses;
+    private final HardwareInventory hardware;
 
     /** @param statuses what a node says of its disks; empty if it doesn't answer */
-    DiskOperations(MetadataService metadata, Function<NodeId, Optional<List<DiskStatus>>> statuses) {
+    DiskOperations(
+            MetadataService metadata,
+            Function<NodeId, Optional<List<DiskStatus>>> statuses,
+            HardwareInventory hardware) {
+        this.hardware = hardware;
         this.metadata = metadata;
         this.statuses = statuses;
     }
@@ -65,43 +75,68 @@ final class DiskOperations {
             int volumes,
 
             @Meaning("Those of its volumes that cannot be read completely now.")
-            int unreadableVolumes) {}
+            int unreadableVolumes,
+
+            @Meaning(
+                    "The model of its drive. Like the next two, it is empty if unknown, and is kept after the disk has failed.")
+            String model,
+
+            String serial,
+            String slot,
+
+            @Meaning("The health of its drive according to SMART, which never changes its state.")
+            Condition smart) {}
 
     Page<ListedDisk> list(AdminRequest request) throws RefusedException, RequestException {
         return Page.all(listed(map(), false));
     }
 
     /** Those that aren't healthy. */
-    List<ListedDisk> troubled(ClusterMap map) {
+    List<ListedDisk> troubled(ClusterMap map) throws RequestException {
         return listed(map, true);
     }
 
-    private List<ListedDisk> listed(ClusterMap map, boolean troubledOnly) {
+    private List<ListedDisk> listed(ClusterMap map, boolean troubledOnly) throws RequestException {
         Map<NodeId, Optional<List<DiskStatus>>> told = new HashMap<>();
         Map<DiskId, Integer> volumes = countByDisk(map.volumes().values().stream());
         Map<DiskId, Integer> unreadable =
                 countByDisk(map.volumes().values().stream().filter(volume -> !RepairStatus.isReadable(map, volume)));
-        return DiskStates.now(map, node -> ask(map, node)).stream()
+        List<Disk> disks = DiskStates.now(map, node -> ask(map, node)).stream()
                 .filter(disk -> !troubledOnly || disk.state() != Disk.State.HEALTHY)
                 .sorted(Comparator.comparing((Disk disk) -> ClusterJson.name(map, disk.node()))
                         .thenComparing(Disk::path)
                         .thenComparing(disk -> disk.id().value()))
-                .map(disk -> new ListedDisk(
-                        disk.id().toString(),
-                        disk.node().toString(),
-                        ClusterJson.name(map, disk.node()),
-                        disk.path(),
-                        disk.state().name(),
-                        map.isDraining(disk.id()),
-                        disk.state() == Disk.State.HEALTHY
-                                ? ""
-                                : DiskStates.reason(disk, told.computeIfAbsent(disk.node(), node -> ask(map, node))),
-                        disk.slow() && disk.isInUse(map.nodes().get(disk.node())),
-                        disk.totalBytes(),
-                        disk.freeBytes(),
-                        disk.isPlaceholder(),
-                        volumes.getOrDefault(disk.id(), 0),
-                        unreadable.getOrDefault(disk.id(), 0)))
+                .toList();
+        Map<NodeId, HardwareReport> hosts = disks.isEmpty()
+                ? Map.of()
+                : hardware.survey(
+                        map, node -> disks.stream().anyMatch(disk -> disk.node().equals(node)));
+        return disks.stream()
+                .map(disk -> {
+                    HardwareReport host = hosts.getOrDefault(disk.node(), HardwareReport.NONE);
+                    Drive drive = host.disks().getOrDefault(disk.id(), Drive.UNKNOWN);
+                    return new ListedDisk(
+                            disk.id().toString(),
+                            disk.node().toString(),
+                            ClusterJson.name(map, disk.node()),
+                            disk.path(),
+                            disk.state().name(),
+                            map.isDraining(disk.id()),
+                            disk.state() == Disk.State.HEALTHY
+                                    ? ""
+                                    : DiskStates.reason(
+                                            disk, told.computeIfAbsent(disk.node(), node -> ask(map, node))),
+                            disk.slow() && disk.isInUse(map.nodes().get(disk.node())),
+                            disk.totalBytes(),
+                            disk.freeBytes(),
+                            disk.isPlaceholder(),
+                            volumes.getOrDefault(disk.id(), 0),
+                            unreadable.getOrDefault(disk.id(), 0),
+                            drive.model(),
+                            drive.serial(),
+                            drive.slot(),
+                            host.healthOf(drive).map(DriveHealth::condition).orElse(Condition.UNKNOWN));
+                })
                 .toList();
     }
 

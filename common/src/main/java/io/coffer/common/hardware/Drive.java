@@ -1,0 +1,48 @@
+package io.coffer.common.hardware;
+
+import io.coffer.proto.rpc.HardwareMessages;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The identity of a physical drive. Unknown parts are empty.
+ *
+ * @param device the kernel's name, such as {@code sda}, which may change at a restart of the host
+ */
+public record Drive(String device, String model, String serial, String slot) {
+    public static final Drive UNKNOWN = new Drive("", "", "", "");
+
+    public Drive {
+        device = DeviceText.of(device, DeviceText.NAME_CHARS);
+        model = DeviceText.of(model, DeviceText.NAME_CHARS);
+        serial = DeviceText.of(serial, DeviceText.NAME_CHARS);
+        slot = DeviceText.of(slot, DeviceText.NAME_CHARS);
+    }
+
+    /** Serial numbers decide if both are known, because another drive may take over a device name. */
+    public boolean isSame(Drive other) {
+        return serial.isEmpty() || other.serial.isEmpty()
+                ? !device.isEmpty() && device.equals(other.device)
+                : serial.equals(other.serial);
+    }
+
+    /** The model, serial number and slot as a phrase; empty if none is known. */
+    public String describe() {
+        return Stream.of(model, serial.isEmpty() ? "" : "serial number " + serial, slot)
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(", "));
+    }
+
+    HardwareMessages.Drive toMessage() {
+        return HardwareMessages.Drive.newBuilder()
+                .setDevice(device)
+                .setModel(model)
+                .setSerial(serial)
+                .setSlot(slot)
+                .build();
+    }
+
+    static Drive fromMessage(HardwareMessages.Drive m) {
+        return new Drive(m.getDevice(), m.getModel(), m.getSerial(), m.getSlot());
+    }
+}

@@ -1,0 +1,55 @@
+package io.coffer.deploy.cli;
+
+import io.coffer.common.config.ConfigException;
+import io.coffer.common.config.ConfigLoader;
+import io.coffer.common.config.ConfigSource;
+import io.coffer.deploy.config.HardwareConfig;
+import io.coffer.deploy.hardware.HardwareAgent;
+import io.coffer.deploy.observe.ProcessLog;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+
+/** {@code coffer hardware}: the hardware agent, until it is told to stop. */
+@Command(
+        name = "hardware",
+        description =
+                "Run the agent that reads a host's drives and sensors and switches its locate LEDs. It needs root.",
+        mixinStandardHelpOptions = true)
+public final class HardwareAgentCommand implements Callable<Integer> {
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "A configuration file (YAML). Environment variables override it.")
+    private @Nullable String file;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        ProcessLog.takeOver();
+        HardwareConfig config;
+        try {
+            config = ConfigLoader.load(
+                    HardwareConfig.class,
+                    file == null
+                            ? ConfigSource.ofEnvironment(System.getenv(), ServerCommand.OTHER_VARIABLES)
+                            : ConfigSource.ofFile(file, System.getenv(), ServerCommand.OTHER_VARIABLES));
+        } catch (ConfigException e) {
+            System.err.println("coffer: " + e.getMessage());
+            return ExitCode.USAGE;
+        }
+        // The readings are replaced atomically, so a signal may end the process at any time.
+        try (StopSignal signal = StopSignal.listen(() -> ExitCode.OK);
+                HardwareAgent _ = HardwareAgent.start(config)) {
+            System.out.println("ready: hardware agent");
+            signal.awaitEnd();
+            return ExitCode.OK;
+        } catch (IOException e) {
+            System.err.println("coffer: the hardware agent cannot start: "
+                    + (e.getClass() == IOException.class ? e.getMessage() : e));
+            return ExitCode.SOFTWARE;
+        }
+    }
+}

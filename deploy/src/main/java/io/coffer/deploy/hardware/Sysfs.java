@@ -1,0 +1,162 @@
+package io.coffer.deploy.hardware;
+
+import io.coffer.common.hardware.Drive;
+import io.coffer.common.io.MountPoints;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Identifies drives from the tables of Linux. It needs no rights, touches no file system of a disk and wakes no drive. Thread-safe. */
+final class Sysfs {
+    private static final Pattern PHYSICAL = Pattern.compile("sd[a-z]+|nvme\\d+n\\d+");
+    private static final Pattern ATA_PORT = Pattern.compile("/ata(\\d+)/");
+    private static final String ENCLOSURE_LINK = "enclosure_device:";
+
+    /** The page of a SCSI device's serial number begins with its type, code and length. */
+    private static final int PAGE_HEADER_BYTES = 4;
+
+    private final Path root;
+
+    /** @param root the directory that contains {@code sys} and {@code proc} */
+    Sysfs(Path root) {
+        this.root = root;
+    }
+
+    /** The SATA, SAS and NVMe drives. A drive with several paths or namespaces appears once for each. */
+    List<Drive> drives() {
+        return children(root.resolve("sys/block")).stream()
+                .filter(block -> PHYSICAL.matcher(name(block)).matches())
+                .map(this::describe)
+                .toList();
+    }
+
+    boolean isSata(Drive drive) {
+        return text(root.resolve("sys/block/" + drive.device() + "/device/vendor"))
+                .equals("ATA");
+    }
+
+    /**
+     * The drive under a directory. A volume over several drives is known only by its own device name.
+     *
+     * @param directory absolute and without links
+     */
+    Drive under(String directory) {
+        Optional<Path> block = blockDevice(directory).map(Sysfs::whole);
+        if (block.isEmpty()) {
+            return Drive.UNKNOWN;
+        }
+        List<Drive> members = members(block.get()).map(this::describe).toList();
+        return members.stream().allMatch(members.getFirst()::isSame)
+                ? members.getFirst()
+                : new Drive(name(block.get()), "", "", "");
+    }
+
+    private Optional<Path> blockDevice(String directory) {
+        List<String> mount = List.of();
+        int longest = 0;
+        for (String line : text(root.resolve("proc/self/mountinfo")).lines().toList()) {
+            List<String> fields = List.of(line.split(" ", -1));
+            String point = fields.size() > 4 ? MountPoints.unescape(fields.get(4)) : "";
+            boolean contains = point.equals("/") || (directory + "/").startsWith(point + "/");
+            if (!point.isEmpty() && contains && point.length() >= longest) {
+                mount = fields;
+                longest = point.length();
+            }
+        }
+        int source = mount.indexOf("-") + 2;
+        if (source < 2 || source >= mount.size()) {
+            return Optional.empty();
+        }
+        // Btrfs has a device number of its own, so only the source names its device.
+        return Stream.of("sys/dev/block/" + mount.get(2), mount.get(source).replace("/dev/", "sys/class/block/"))
+                .filter(path -> path.startsWith("sys/"))
+                .map(root::resolve)
+                .filter(Files::exists)
+                .findFirst();
+    }
+
+    /** The device of a partition, or the device itself. */
+    private static Path whole(Path block) {
+        Path real = real(block);
+        return Files.exists(real.resolve("partition")) ? real.resolve("..").normalize() : real;
+    }
+
+    /** The devices below LVM, encryption, multipath and software RAID. */
+    private static Stream<Path> members(Path block) {
+        List<Path> below = children(block.resolve("slaves"));
+        return below.isEmpty() ? Stream.of(block) : below.stream().flatMap(one -> members(whole(one)));
+    }
+
+    private Drive describe(Path block) {
+        Path device = block.resolve("device");
+        byte[] page = bytes(device.resolve("vpd_pg80"));
+        String serial = page.length > PAGE_HEADER_BYTES
+                ? new String(page, PAGE_HEADER_BYTES, page.length - PAGE_HEADER_BYTES, StandardCharsets.US_ASCII)
+                : text(device.resolve("serial")) + text(block.resolve("serial"));
+        return new Drive(name(block), text(device.resolve("model")), serial, slot(device));
+    }
+
+    private String slot(Path device) {
+        List<Path> entries = children(device);
+        for (Path entry : entries) {
+            if (name(entry).startsWith(ENCLOSURE_LINK)) {
+                Path bay = real(entry);
+                return "enclosure " + name(bay.resolve("..").normalize()) + " bay " + name(bay);
+            }
+        }
+        // With NVMe multipath the device is a subsystem, which has the controller as an entry.
+        List<String> addresses = Stream.concat(
+                        Stream.of(device),
+                        entries.stream().filter(entry -> name(entry).matches("nvme\\d+")))
+                .map(controller -> text(controller.resolve("address")))
+                .toList();
+        for (Path slot : children(root.resolve("sys/bus/pci/slots"))) {
+            String prefix = text(slot.resolve("address")) + ".";
+            if (addresses.stream().anyMatch(address -> address.startsWith(prefix))) {
+                return "PCIe slot " + name(slot);
+            }
+        }
+        Matcher port = ATA_PORT.matcher(real(device).toString());
+        return port.find() ? "SATA port " + port.group(1) : "";
+    }
+
+    private static String name(Path path) {
+        return String.valueOf(path.getFileName());
+    }
+
+    private static Path real(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException e) {
+            return path;
+        }
+    }
+
+    private static String text(Path file) {
+        return new String(bytes(file), StandardCharsets.UTF_8).strip();
+    }
+
+    /** An attribute is empty if the kernel or the drive lacks it. */
+    private static byte[] bytes(Path file) {
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException e) {
+            return new byte[0];
+        }
+    }
+
+    private static List<Path> children(Path directory) {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.sorted().toList();
+        } catch (IOException | UncheckedIOException e) {
+            return List.of();
+        }
+    }
+}

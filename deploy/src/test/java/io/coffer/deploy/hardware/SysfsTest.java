@@ -1,0 +1,72 @@
+package io.coffer.deploy.hardware;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.hardware.Drive;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The trees are hand-made after the layout of Linux. */
+final class SysfsTest {
+    private static final Drive SDA = new Drive("sda", "ST4000NM0033-9ZM", "Z1Z0AAAA", "enclosure 0:0:8:0 bay Slot 05");
+
+    private FakeHost host;
+    private Sysfs sysfs;
+
+    @BeforeEach
+    void makeHost(@TempDir Path root) throws IOException {
+        host = new FakeHost(root);
+        sysfs = new Sysfs(root);
+        host.sata("sda", "Z1Z0AAAA", "Slot 05");
+        host.sata("sdb", "Z1Z0BBBB", "Slot 06");
+    }
+
+    @Test
+    void theNearestMountLeadsToTheDriveOfItsPartition() throws IOException {
+        host.mount("sda1", "/my disks/1");
+        host.mount("sdb", "/my disks");
+        assertThat(sysfs.under("/my disks/1/disk")).isEqualTo(SDA);
+        assertThat(sysfs.under("/my disks/10").serial()).isEqualTo("Z1Z0BBBB");
+        assertThat(sysfs.under("/elsewhere")).isEqualTo(Drive.UNKNOWN);
+    }
+
+    @Test
+    void btrfsIsFoundByItsSource() throws IOException {
+        host.mountLine("31 20 0:45 / /disks/1 rw - btrfs /dev/sda1 rw");
+        assertThat(sysfs.under("/disks/1")).isEqualTo(SDA);
+    }
+
+    @Test
+    void aVolumeHasTheIdentityOfItsOnlyDrive() throws IOException {
+        host.block("dm-0", "sys/devices/virtual/block/dm-0");
+        host.link("sys/block/dm-0/slaves/sda1", "sys/class/block/sda1");
+        host.mount("dm-0", "/disks/1");
+        assertThat(sysfs.under("/disks/1")).isEqualTo(SDA);
+
+        host.link("sys/block/dm-0/slaves/sdb1", "sys/class/block/sdb1");
+        assertThat(sysfs.under("/disks/1")).isEqualTo(new Drive("dm-0", "", "", ""));
+        assertThat(sysfs.drives()).extracting(Drive::device).containsExactly("sda", "sdb");
+    }
+
+    @Test
+    void anNvmeDriveHasThePciSlotOfItsController() throws IOException {
+        String subsystem = "sys/devices/virtual/nvme-subsystem/nvme-subsys0";
+        host.write(subsystem + "/model", "INTEL SSDPE2KX040T8                     \n");
+        host.write(subsystem + "/serial", "PHLJ0001  \n");
+        host.write(subsystem + "/nvme0/address", "0000:3b:00.0\n");
+        host.write("sys/bus/pci/slots/1/address", "0000:3a:00\n");
+        host.write("sys/bus/pci/slots/7/address", "0000:3b:00\n");
+        host.block("nvme0n1", subsystem + "/nvme0n1");
+        host.link("sys/block/nvme0n1/device", subsystem);
+        assertThat(sysfs.drives()).contains(new Drive("nvme0n1", "INTEL SSDPE2KX040T8", "PHLJ0001", "PCIe slot 7"));
+    }
+
+    @Test
+    void aSystemWithoutTheTablesHasNoDrives(@TempDir Path empty) {
+        assertThat(new Sysfs(empty).drives()).isEmpty();
+        assertThat(new Sysfs(empty).under("/disks/1")).isEqualTo(Drive.UNKNOWN);
+    }
+}
