@@ -41,6 +41,8 @@
     <gson.version>2.14.0</gson.version>
     <nimbus-jose.version>10.11.1</nimbus-jose.version>
     <unboundid.version>7.0.7</unboundid.version>
+    <angus-mail.version>2.0.5</angus-mail.version>
+    <jakarta-mail.version>2.1.5</jakarta-mail.version>
     <hash4j.version>0.31.0</hash4j.version>
     <guava.version>33.8.0-jre</guava.version>
     <!-- The newest whose XML module is on Central. -->
@@ -285,6 +287,16 @@
         <groupId>com.unboundid</groupId>
         <artifactId>unboundid-ldapsdk</artifactId>
         <version>${unboundid.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>jakarta.mail</groupId>
+        <artifactId>jakarta.mail-api</artifactId>
+        <version>${jakarta-mail.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.angus</groupId>
+        <artifactId>angus-mail</artifactId>
+        <version>${angus-mail.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>

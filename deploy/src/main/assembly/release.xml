@@ -33,6 +33,10 @@
       <outputDirectory>grafana</outputDirectory>
     </fileSet>
     <fileSet>
+      <directory>${project.basedir}/prometheus</directory>
+      <outputDirectory>prometheus</outputDirectory>
+    </fileSet>
+    <fileSet>
       <directory>${project.basedir}/docker</directory>
       <outputDirectory>docker</outputDirectory>
       <excludes>

@@ -1,5 +1,6 @@
 import { Navigate, Route, Routes } from "react-router";
 import BrandingPage from "../branding/BrandingPage";
+import { Monitoring } from "../support/Monitoring";
 import { Page } from "../ui/Page";
 import { Certificates } from "./Certificates";
 import { Jobs } from "./Jobs";
@@ -10,6 +11,7 @@ const TABS = [
   { title: t.upgrade, to: "/system/upgrade" },
   { title: t.jobs, to: "/system/jobs" },
   { title: t.certificates, to: "/system/certificates" },
+  { title: t.monitoring, to: "/system/monitoring" },
   { title: t.branding, to: "/system/branding" },
 ];
 
@@ -20,6 +22,7 @@ export default function System() {
         <Route path="upgrade" element={<Upgrade />} />
         <Route path="jobs" element={<Jobs />} />
         <Route path="certificates" element={<Certificates />} />
+        <Route path="monitoring" element={<Monitoring />} />
         <Route path="branding" element={<BrandingPage />} />
         <Route path="*" element={<Navigate to="/system/upgrade" replace />} />
       </Routes>

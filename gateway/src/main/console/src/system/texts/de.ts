@@ -6,6 +6,7 @@ export const de: typeof en = {
   upgrade: "Upgrade",
   jobs: "Jobs",
   certificates: "Zertifikate",
+  monitoring: "Überwachung",
   branding: "Erscheinungsbild",
   state: "Zustand",
 

@@ -5,6 +5,7 @@ export const en = {
   upgrade: "Upgrade",
   jobs: "Jobs",
   certificates: "Certificates",
+  monitoring: "Monitoring",
   branding: "Branding",
   state: "State",
 

@@ -6,6 +6,7 @@ export const ko: typeof en = {
   upgrade: "업그레이드",
   jobs: "작업",
   certificates: "인증서",
+  monitoring: "모니터링",
   branding: "브랜딩",
   state: "상태",
 

@@ -234,6 +234,7 @@ final class ApiLayer {
                 store.keys,
                 features.rewraps,
                 features.inspection,
+                features.alarmDelivery,
                 new DeliveryParts(
                         features.stored,
                         features.deliveryAccess,

@@ -3,6 +3,7 @@ package io.coffer.gateway;
 import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.feature.accesslog.AccessLogs;
+import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.branding.StoredBranding;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.StoredObjects;
@@ -46,6 +47,7 @@ final class FeatureLayer {
     final Quotas quotas;
     final QuotaSurvey quotaSurvey;
     final ClusterHealth health;
+    final AlarmDelivery alarmDelivery;
     final StoredBranding branding;
 
     FeatureLayer(Gateway.Settings settings, Gateway.Parts parts, StoreLayer store, AccessLayer access) {
@@ -97,6 +99,7 @@ final class FeatureLayer {
                 history,
                 quotaSurvey::atSoftLevel,
                 clock));
+        alarmDelivery = new AlarmDelivery(parts.alarms(), health::latest, metadata, inspection.peers(), clock);
         branding = new StoredBranding(metadata, clock);
     }
 }

@@ -33,6 +33,7 @@ import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.accesslog.AccessLogs;
+import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.delivery.PurgeOrders;
 import io.coffer.gateway.feature.delivery.cache.CacheSettings;
 import io.coffer.gateway.feature.domain.DomainWatch;
@@ -91,6 +92,7 @@ public final class Gateway implements Measured {
             RequestObserver observer,
             AuditLog audit,
             Inspection.Local local,
+            AlarmDelivery.Settings alarms,
             Outbound outbound,
             Sources federation,
             Supplier<Optional<String>> readiness,
@@ -147,6 +149,7 @@ public final class Gateway implements Measured {
                         features.rateShares,
                         features.cache,
                         features.health,
+                        features.alarmDelivery,
                         features.usage,
                         features.quotaSurvey,
                         api.s3)
@@ -241,6 +244,7 @@ public final class Gateway implements Measured {
                 certificates().job(self),
                 features.history.job(() -> features.storageSampler.objects().orElse(Sample.Levels.UNKNOWN))));
         jobs.add(features.health.hardware().job());
+        features.alarmDelivery.job().ifPresent(jobs::add);
         jobs.add(features.quotaSurvey.job(share));
         jobs.add(features.verifier.background().job(share));
         access.federation.job(share).ifPresent(jobs::add);

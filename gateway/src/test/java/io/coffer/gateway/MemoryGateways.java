@@ -31,6 +31,7 @@ import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.Level;
 import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.delivery.cache.CacheSettings;
 import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.store.kms.LocalRootKey;
@@ -104,6 +105,7 @@ public final class MemoryGateways implements AutoCloseable {
                         _ -> {},
                         AuditLog.NONE,
                         Inspection.Local.ALONE,
+                        AlarmDelivery.Settings.NONE,
                         Outbound.DEFAULT,
                         Sources.NONE,
                         Optional::empty,

@@ -59,6 +59,7 @@ final class ArchitectureTest {
             "minio uses s3", // Both are served at one address, and parse requests alike.
             "console uses s3", // It passes the requests of sessions to the same pipeline.
             "admin uses web", // It sends downloads as a delivery host does.
+            "alert uses health", // It announces the alarms.
             "health uses domain", // Alarms draw on other features.
             "health uses durability",
             "health uses history",
@@ -78,6 +79,7 @@ final class ArchitectureTest {
             Map.entry("OpenTelemetry", Set.of("io.opentelemetry..")),
             Map.entry("Nimbus JOSE", Set.of("com.nimbusds..")),
             Map.entry("UnboundID", Set.of("com.unboundid..")),
+            Map.entry("Jakarta Mail", Set.of("jakarta.mail..", "org.eclipse.angus..")),
             Map.entry("Zstandard", Set.of("com.github.luben.zstd..")),
             Map.entry("Caffeine", Set.of("com.github.benmanes.caffeine..")),
             Map.entry("picocli", Set.of("picocli..")),

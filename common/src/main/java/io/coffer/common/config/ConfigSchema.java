@@ -8,8 +8,11 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -38,6 +41,34 @@ public final class ConfigSchema {
 
     public List<ConfigKey> keys() {
         return keys;
+    }
+
+    /** The values of a configuration by their keys, as they would be written. They include its secrets. */
+    public static Map<String, String> values(Record configuration) {
+        Map<String, String> values = new LinkedHashMap<>();
+        collectValues(configuration, "", values);
+        return values;
+    }
+
+    private static void collectValues(Object section, String path, Map<String, String> values) {
+        for (RecordComponent component : section.getClass().getRecordComponents()) {
+            Object value = valueOf(component, section);
+            KeyTable<?> table = tableOf(component);
+            String key = path + keyOf(component);
+            if (table != null) {
+                Map<String, String> given = table.given(Objects.requireNonNull(value));
+                table.keys().forEach(one -> values.put(one.path(), given.getOrDefault(one.path(), "(not set)")));
+            } else if (ValueParser.canParse(elementOf(component.getGenericType()))) {
+                values.put(key, print(value));
+            } else if (value instanceof List<?> sections) {
+                for (int i = 0; i < sections.size(); i++) {
+                    collectValues(sections.get(i), key + '[' + i + "].", values);
+                }
+            } else {
+                Optional<?> inner = value instanceof Optional<?> optional ? optional : Optional.ofNullable(value);
+                inner.ifPresent(present -> collectValues(present, key + '.', values));
+            }
+        }
     }
 
     private static void collect(

@@ -28,4 +28,9 @@ public interface KeyTable<T> {
 
     /** @param values those that were given, by their paths */
     T of(Map<String, String> values);
+
+    /** The values from which {@link #of} has made this result, for display. */
+    default Map<String, String> given(Object result) {
+        return Map.of();
+    }
 }

@@ -9,6 +9,7 @@ public enum JobKind {
     ACCESS_LOG_DELIVERY(
             Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Sends the lines of access logs to their target buckets."),
     ACCESS_LOG_SWEEP(Ownership.SHARE, Pause.ALLOWED, "", "Completes the log objects that a failed gateway has begun."),
+    ALARM_DELIVERY(Ownership.LEASE, Pause.REFUSED, "", "Announces alarms by e-mail and webhook."),
     ALARMS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks the cluster for alarms, which the metrics then show."),
     BACKUP(Ownership.LEASE, Pause.REFUSED, "bytes", "Writes ordered and scheduled backups of the metadata."),
     BUCKET_PURGE(

@@ -32,6 +32,7 @@ public final class ValueNames {
     public static final String HISTORY = listed("history/");
     public static final String CERTIFICATES = listed("certificates/");
     public static final String DRIVES = listed("drives/");
+    public static final String ALARM_LEDGER = listed("alarm-ledger/");
     public static final String BRANDING = listed("branding");
     public static final String DECLARED_STATE = listed("declared-state");
     public static final String PRICES = listed("prices");

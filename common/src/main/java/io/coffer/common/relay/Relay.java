@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Carries questions between the gateways and metaservers of a cluster. A question may arrive twice, so a repetition must change nothing. Thread-safe. */
+/** Carries questions from the gateways and metaservers of a cluster to any node. A question may arrive twice, so a repetition must change nothing. Thread-safe. */
 public interface Relay {
     /** The time after which a question fails. */
     Duration DEADLINE = Duration.ofSeconds(5);
@@ -36,7 +36,7 @@ public interface Relay {
         CompletableFuture<byte[]> answer(String topic, byte[] question);
     }
 
-    /** The gateways and metaservers on the cluster map, except this node. */
+    /** The nodes on the cluster map, except this one. */
     List<Node> others();
 
     /** Fails with {@link NotListeningException} if no metaserver can pass the question on. */

@@ -62,8 +62,7 @@ public final class RelayClient implements Relay {
     @Override
     public List<Node> others() {
         return maps.get().nodes().values().stream()
-                .filter(node ->
-                        node.role() != Node.Role.DATASERVER && !node.id().equals(self))
+                .filter(node -> !node.id().equals(self))
                 .toList();
     }
 

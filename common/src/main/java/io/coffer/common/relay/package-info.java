@@ -1,5 +1,5 @@
 /**
- * Questions that gateways and metaservers ask one another, which the metaservers pass on.
+ * Questions that gateways and metaservers ask other nodes, which the metaservers pass on.
  *
  * <p>May use: gRPC, protobuf.
  */

@@ -37,6 +37,7 @@ public record GatewayConfig(
         Shutdown shutdown,
         String declaredState,
         AuditConfig audit,
+        AlarmsConfig alarms,
         OutboundConfig outbound,
         @KeysOf(SwitchKeys.class) Layer switches,
         FederationSettings federation) {
@@ -58,6 +59,7 @@ public record GatewayConfig(
                 new Shutdown(),
                 "",
                 new AuditConfig(),
+                new AlarmsConfig(),
                 new OutboundConfig(),
                 Layer.EMPTY,
                 new FederationSettings());
@@ -84,7 +86,9 @@ public record GatewayConfig(
                 audit,
                 outbound,
                 switches,
-                federation);
+                federation,
+                alarms,
+                this);
     }
 
     /**

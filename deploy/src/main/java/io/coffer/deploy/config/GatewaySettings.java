@@ -10,6 +10,7 @@ import java.time.Duration;
  *
  * @param name the name of the process in audit records
  * @param location the failure domains of the process, for reads from nearby copies; empty if all copies are equally near
+ * @param configuration the whole configuration of the process, for the support bundle
  */
 public record GatewaySettings(
         String name,
@@ -26,4 +27,6 @@ public record GatewaySettings(
         AuditConfig audit,
         OutboundConfig outbound,
         Layer switches,
-        FederationSettings federation) {}
+        FederationSettings federation,
+        AlarmsConfig alarms,
+        Record configuration) {}

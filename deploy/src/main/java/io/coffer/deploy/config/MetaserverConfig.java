@@ -78,7 +78,9 @@ public record MetaserverConfig(
                 audit,
                 outbound,
                 switches,
-                new FederationSettings());
+                new FederationSettings(),
+                new AlarmsConfig(),
+                this);
     }
 
     /** The hosts at which others reach it, which its certificate names. */

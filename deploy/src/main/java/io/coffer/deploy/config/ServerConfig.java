@@ -51,6 +51,7 @@ public record ServerConfig(
         Recovery recovery,
         String declaredState,
         AuditConfig audit,
+        AlarmsConfig alarms,
         OutboundConfig outbound,
         @KeysOf(SwitchKeys.class) Layer switches,
         FederationSettings federation) {
@@ -71,6 +72,7 @@ public record ServerConfig(
                 new Recovery(),
                 "",
                 new AuditConfig(),
+                new AlarmsConfig(),
                 new OutboundConfig(),
                 Layer.EMPTY,
                 new FederationSettings());
@@ -100,7 +102,9 @@ public record ServerConfig(
                 audit,
                 outbound,
                 switches,
-                federation);
+                federation,
+                alarms,
+                this);
     }
 
     public ServerConfig withDirectories(List<String> given) {
@@ -120,6 +124,7 @@ public record ServerConfig(
                 recovery,
                 declaredState,
                 audit,
+                alarms,
                 outbound,
                 switches,
                 federation);
@@ -142,6 +147,7 @@ public record ServerConfig(
                 recovery,
                 declaredState,
                 audit,
+                alarms,
                 outbound,
                 switches,
                 federation);
@@ -164,6 +170,7 @@ public record ServerConfig(
                 recovery,
                 declaredState,
                 audit,
+                alarms,
                 outbound,
                 switches,
                 federation);

@@ -14,6 +14,8 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.Heartbeat;
 import io.coffer.common.metadata.remote.HeartbeatSender;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
+import io.coffer.common.relay.Relay;
+import io.coffer.common.relay.RelayClient;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.dataserver.DataServer;
@@ -24,6 +26,7 @@ import io.coffer.dataserver.rpc.ChunkServer;
 import io.coffer.dataserver.rpc.ChunkServerOptions;
 import io.coffer.deploy.config.DataserverConfig;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.OwnProcess;
 import io.coffer.deploy.observe.TraceSender;
 import io.coffer.deploy.role.CloseStack;
 import io.coffer.deploy.role.DataserverRole;
@@ -31,6 +34,8 @@ import io.coffer.deploy.role.DirectoryProbe;
 import io.coffer.deploy.role.Endpoints;
 import io.coffer.deploy.role.RoleContext;
 import io.coffer.gateway.api.admin.HealthService;
+import io.coffer.gateway.feature.inspect.Processes;
+import io.coffer.gateway.store.peer.Peers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
@@ -112,6 +117,10 @@ public final class DataserverProcess implements RoleProcess {
                             config.repair().bandwidth().bytes(),
                             config.crossCheckPeriod(),
                             config.repair().movePercent()));
+            Relay relay = new RelayClient(self.id(), node.connector(), map);
+            Peers peers = new Peers(self.id(), self.label(), relay);
+            Processes.serve(peers, new OwnProcess(config, context.metrics()));
+            resources.add(relay.listen(context.scheduler(), peers));
             context.metrics().observe(server);
             context.metrics().observeMap(map);
             Endpoints.listenAdmin(

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.StackTraceElementProxy;
 import ch.qos.logback.core.ConsoleAppender;
 import io.coffer.gateway.core.audit.Destination;
 import io.coffer.gateway.core.audit.Redaction;
+import java.io.OutputStream;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SafeConsole extends ConsoleAppender<ILoggingEvent> {
     private static final int MAX_CHARS = 8192;
+
+    @Override
+    public void setOutputStream(OutputStream target) {
+        super.setOutputStream(RecentLog.PROCESS.tee(target));
+    }
 
     @Override
     protected void append(ILoggingEvent event) {

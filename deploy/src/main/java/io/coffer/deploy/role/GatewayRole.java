@@ -12,6 +12,7 @@ import io.coffer.deploy.config.GatewaySettings;
 import io.coffer.deploy.config.ProgramVersion;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.OwnProcess;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.core.audit.AuditTrail;
@@ -97,7 +98,13 @@ public final class GatewayRole {
                         buffers,
                         context.metrics().requests(),
                         audit,
-                        new Inspection.Local(context.node(), settings.name(), audit.files(), relay),
+                        new Inspection.Local(
+                                context.node(),
+                                settings.name(),
+                                audit.files(),
+                                relay,
+                                new OwnProcess(settings.configuration(), context.metrics())),
+                        AlarmDestinations.of(settings.alarms(), settings.outbound()),
                         settings.outbound().guards(),
                         FederationFiles.load(
                                 settings.federation(),

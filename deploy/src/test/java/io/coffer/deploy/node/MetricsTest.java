@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.suite.GeneratedPage;
 import io.coffer.deploy.cli.admin.AdminClient;
+import io.coffer.deploy.config.AlarmsConfig;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ class MetricsTest {
     private static final Pattern DOCUMENTED = Pattern.compile("^\\| `(coffer_[a-z0-9_]+)`.*", Pattern.MULTILINE);
     private static final Pattern USED = Pattern.compile("\\b((?:coffer|jvm|process|system)_[a-z0-9_]+)");
 
-    private static Path checkout() {
+    static Path checkout() {
         Path here = Path.of("").toAbsolutePath();
         while (!Files.exists(here.resolve("mvnw"))) {
             here = here.getParent();
@@ -52,6 +53,15 @@ class MetricsTest {
     void everyMetricIsExplainedAndEveryoneOnTheDashboardIsThere(@TempDir Path directory) throws Exception {
         StringBuilder scraped = new StringBuilder();
         try (SmallCluster cluster = new SmallCluster(directory)) {
+            cluster.stopLast();
+            // No alarm lasts long enough to be posted.
+            cluster.announceAlarms(new AlarmsConfig(
+                    "Coffer",
+                    Duration.ofDays(1),
+                    Duration.ofDays(1),
+                    new AlarmsConfig.Email(),
+                    new AlarmsConfig.Webhook("http://" + cluster.s3Address(), "", "", "")));
+            cluster.startGateway("");
             assertThat(cluster.request("PUT", "/bucket", new byte[0]).statusCode())
                     .isEqualTo(200);
             assertThat(cluster.request("PUT", "/bucket/key", new byte[100_000]).statusCode())

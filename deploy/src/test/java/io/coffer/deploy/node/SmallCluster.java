@@ -6,6 +6,7 @@ import io.coffer.common.config.HostPort;
 import io.coffer.common.time.WallClock;
 import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.cli.admin.AdminClient;
+import io.coffer.deploy.config.AlarmsConfig;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.DataserverConfig;
 import io.coffer.deploy.config.GatewayConfig;
@@ -66,6 +67,7 @@ final class SmallCluster implements AutoCloseable {
     private final HostPort dataserverAdmin = free();
     private final HostPort gatewayAdmin = free();
     private boolean readFiles;
+    private AlarmsConfig alarms = new AlarmsConfig();
     private Map<String, String> environment = ENVIRONMENT;
     private String declaredState = "";
     private Runnable removal = () -> {};
@@ -231,6 +233,21 @@ final class SmallCluster implements AutoCloseable {
         return free().port();
     }
 
+    /** Gateways that start from now on announce alarms in this way. */
+    void announceAlarms(AlarmsConfig config) {
+        alarms = config;
+    }
+
+    /** The admin addresses of the gateway, the metaserver and the dataserver. */
+    List<HostPort> adminAddresses() {
+        return List.of(gatewayAdmin, metaserverAdmin, dataserverAdmin);
+    }
+
+    /** Stops the process that was started first, which is the metaserver. */
+    void stopFirst() {
+        processes.removeLast().close();
+    }
+
     /** Processes that start from now on aren't told the root account's key pair. */
     void forgetRootKeys() {
         environment = Map.of();
@@ -321,6 +338,7 @@ final class SmallCluster implements AutoCloseable {
                 new GatewayConfig.Shutdown(drain),
                 declaredState,
                 defaults.audit(),
+                alarms,
                 defaults.outbound(),
                 defaults.switches(),
                 defaults.federation());

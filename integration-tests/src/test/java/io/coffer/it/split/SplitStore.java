@@ -40,6 +40,7 @@ import io.coffer.gateway.core.http.HttpLimits;
 import io.coffer.gateway.core.http.HttpServer;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
+import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.delivery.cache.CacheSettings;
 import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.store.kms.LocalRootKey;
@@ -173,6 +174,7 @@ final class SplitStore implements AutoCloseable {
                         answered -> {},
                         audit,
                         Inspection.Local.ALONE,
+                        AlarmDelivery.Settings.NONE,
                         Outbound.DEFAULT,
                         Sources.NONE,
                         Optional::empty,

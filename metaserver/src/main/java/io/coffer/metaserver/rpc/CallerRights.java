@@ -78,15 +78,22 @@ public final class CallerRights implements ServerInterceptor {
                 ServerCall<Q, R> answered = lasts ? new Lasting<>(caller.node(), removed, call) : call;
                 return new Checked<>(caller, removed, answered, next.startCall(answered, headers));
             }
-            CallerIdentity.demand(
-                    service.equals(RelayGrpc.SERVICE_NAME)
-                            ? Set.of(Node.Role.METASERVER, Node.Role.GATEWAY)
-                            : Set.of(Node.Role.METASERVER));
+            CallerIdentity.demand(callersOf(service, call.getMethodDescriptor().getFullMethodName()));
         } catch (StatusRuntimeException e) {
             call.close(e.getStatus(), new Metadata());
             return new ServerCall.Listener<>() {};
         }
         return next.startCall(call, headers);
+    }
+
+    /** A dataserver answers the questions of the relay, but asks none. */
+    private static Set<Node.Role> callersOf(String service, String method) {
+        if (!service.equals(RelayGrpc.SERVICE_NAME)) {
+            return Set.of(Node.Role.METASERVER);
+        }
+        return method.equals(RelayGrpc.getAskMethod().getFullMethodName())
+                ? Set.of(Node.Role.METASERVER, Node.Role.GATEWAY)
+                : Set.of(Node.Role.values());
     }
 
     /** Looks at each message; one that isn't for the caller ends the call. */

@@ -108,6 +108,18 @@ final class RelayRpcTest {
     }
 
     @Test
+    void aDataserverAnswers() throws Exception {
+        metaserver(new RelayRpc());
+        NodeIdentity dataserver = cluster.node(Node.Role.DATASERVER);
+        Relay asker = listening(cluster.node(Node.Role.GATEWAY), ECHO);
+        listening(dataserver, ECHO);
+
+        await().atMost(Duration.ofMinutes(1))
+                .ignoreExceptions()
+                .until(() -> asker.ask(dataserver.node(), "hello", new byte[0]).join().length == "hello".length());
+    }
+
+    @Test
     void onlyTheAskedNodeAnswersAndNoDataserverAsks() throws Exception {
         metaserver(new RelayRpc());
         CompletableFuture<byte[]> late = new CompletableFuture<>();

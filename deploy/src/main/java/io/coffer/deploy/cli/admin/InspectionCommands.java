@@ -23,17 +23,23 @@ final class InspectionCommands {
 
     private InspectionCommands() {}
 
-    private static int requireComplete(Iterable<JsonNode> omissions) throws AdminFailure {
+    static int requireComplete(Iterable<JsonNode> omissions) throws AdminFailure {
+        String missing = describe(omissions);
+        if (!missing.isEmpty()) {
+            throw new AdminFailure("the result is incomplete: " + missing);
+        }
+        return 0;
+    }
+
+    /** Empty without omissions. */
+    static String describe(Iterable<JsonNode> omissions) {
         Set<String> sentences = new LinkedHashSet<>();
         for (JsonNode omission : omissions) {
             String node = omission.path("node").asString("");
             String reason = omission.path("reason").asString("");
             sentences.add((node.isEmpty() ? "a node" : node) + " " + REASONS.getOrDefault(reason, reason));
         }
-        if (!sentences.isEmpty()) {
-            throw new AdminFailure("the result is incomplete: " + String.join("; ", sentences));
-        }
-        return 0;
+        return String.join("; ", sentences);
     }
 
     /** {@code coffer admin audit}. */

@@ -5,6 +5,7 @@ import io.coffer.gateway.api.admin.delivery.DeliveryRoutes;
 import io.coffer.gateway.api.admin.host.HostRoutes;
 import io.coffer.gateway.api.admin.identity.IdentityRoutes;
 import io.coffer.gateway.api.admin.inspect.InspectionRoutes;
+import io.coffer.gateway.api.admin.inspect.SupportRoutes;
 import io.coffer.gateway.api.admin.monitoring.MonitoringRoutes;
 import io.coffer.gateway.api.admin.price.PriceRoutes;
 import io.coffer.gateway.api.admin.profile.ProfileRoutes;
@@ -40,6 +41,7 @@ final class AdminRoutes {
         routes.addAll(UsageRoutes.of(parts, reach));
         routes.addAll(HostRoutes.of(parts));
         routes.addAll(InspectionRoutes.of(parts, reach));
+        routes.addAll(SupportRoutes.of(parts, routes));
         routes.addAll(ClusterRoutes.of(parts));
         routes.addAll(MonitoringRoutes.of(parts));
         routes.addAll(PriceRoutes.of(parts));

@@ -13,6 +13,7 @@ import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Archive;
 import io.coffer.gateway.api.admin.route.Csv;
 import io.coffer.gateway.api.admin.route.Download;
 import io.coffer.gateway.api.admin.route.Failure;
@@ -233,6 +234,7 @@ public final class AdminService implements ExchangeHandler {
         Answer answer = switch (document) {
             case null -> new Answer(204, "", ByteBuffer.allocate(0));
             case Csv table -> new Answer(200, "text/csv; charset=utf-8", table.bytes());
+            case Archive archive -> new Answer(200, "application/zip", archive.bytes());
             case Download download -> beginDownload(download, request.caller(), ticket);
             default -> Answer.json(200, document);
         };

@@ -103,6 +103,11 @@ public final class Trust {
         }
     }
 
+    /** For a library that starts TLS on a connection by itself. The library must check the host's name. */
+    public SSLSocketFactory sockets() {
+        return context == null ? (SSLSocketFactory) SSLSocketFactory.getDefault() : context.getSocketFactory();
+    }
+
     /** For the HTTP client of the JDK; empty if its default context applies. */
     Optional<SSLContext> context() {
         return Optional.ofNullable(context);
@@ -114,9 +119,7 @@ public final class Trust {
      */
     public SSLSocket secure(Socket connected, String host) throws IOException {
         try {
-            SSLSocketFactory factory =
-                    context == null ? (SSLSocketFactory) SSLSocketFactory.getDefault() : context.getSocketFactory();
-            SSLSocket socket = (SSLSocket) factory.createSocket(connected, host, connected.getPort(), true);
+            SSLSocket socket = (SSLSocket) sockets().createSocket(connected, host, connected.getPort(), true);
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             socket.setSSLParameters(parameters);

@@ -1,6 +1,7 @@
 package io.coffer.gateway.core.switches;
 
 import io.coffer.common.config.KeyTable;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -27,5 +28,13 @@ public final class SwitchKeys implements KeyTable<Layer> {
     @Override
     public Layer of(Map<String, String> values) {
         return Layer.of(values);
+    }
+
+    @Override
+    public Map<String, String> given(Object result) {
+        Layer layer = (Layer) result;
+        Map<String, String> values = new HashMap<>(layer.switches());
+        values.put(Layer.PROFILE_KEY, layer.profile());
+        return values;
     }
 }

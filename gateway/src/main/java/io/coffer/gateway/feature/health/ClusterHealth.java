@@ -71,6 +71,9 @@ public final class ClusterHealth implements Measured {
     /** @param findings empty if the metadata cannot be reached */
     public record Checked(List<Alarm> alarms, Optional<Findings> findings) {}
 
+    /** @param complete false while the system group does not answer, when all other alarms are unknown */
+    public record Latest(List<Alarm> alarms, boolean complete) {}
+
     public ClusterHealth(Parts parts) {
         this.parts = parts;
         this.metadata = parts.metadata();
@@ -95,6 +98,11 @@ public final class ClusterHealth implements Measured {
         return alarms == null
                 ? Double.NaN
                 : (double) alarms.stream().filter(alarm -> alarm.kind() == kind).count();
+    }
+
+    /** The alarms of the last survey; empty before the first, and after one that has failed. */
+    public Optional<Latest> latest() {
+        return Optional.ofNullable(latest).map(alarms -> new Latest(alarms, !alarms.equals(UNREACHABLE)));
     }
 
     public Job job() {

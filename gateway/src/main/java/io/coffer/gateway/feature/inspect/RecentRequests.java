@@ -25,15 +25,18 @@ public final class RecentRequests {
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long NANOS_PER_BYTE = 100;
+    /** A trace that polls twice a second misses nothing up to 8,000 requests a second. */
+    static final int TRACED = 4096;
+
     private static final int MAX_TARGET = 1100;
     private static final int MAX_WHY = 500;
 
-    private final Ring<Noted> recent = new Ring<>();
-    private final Ring<Noted> slow = new Ring<>();
-    private final Ring<Noted> refused = new Ring<>();
+    private final Ring<Noted> recent = new Ring<>(TRACED);
+    private final Ring<Noted> slow = new Ring<>(Ring.SIZE);
+    private final Ring<Noted> refused = new Ring<>(Ring.SIZE);
 
     /** Separate, so that a scanner does not displace the refusals of real users. */
-    private final Ring<Noted> strangers = new Ring<>();
+    private final Ring<Noted> strangers = new Ring<>(Ring.SIZE);
 
     private final Peers peers;
     private final String node;
@@ -54,7 +57,7 @@ public final class RecentRequests {
     record Answer(List<RecentRequest> requests) {}
 
     /** It does not hold the sender's identity, whose policies can be large. */
-    private record Noted(
+    record Noted(
             long endMillis,
             String id,
             String operation,
@@ -126,17 +129,19 @@ public final class RecentRequests {
             case SLOW -> slow.items();
             case REFUSED -> Stream.concat(refused.items(), strangers.items());
         };
-        String part = question.text().toLowerCase(Locale.ROOT);
-        return new Answer(noted.sorted(
-                        Comparator.comparingLong(Noted::endMillis).reversed())
-                .map(this::describe)
-                .filter(request -> texts(request)
-                        .anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(part)))
-                .limit(question.limit())
-                .toList());
+        return new Answer(
+                noted.sorted(Comparator.comparingLong(Noted::endMillis).reversed())
+                        .map(this::describe)
+                        .filter(request -> mentions(request, question.text()))
+                        .limit(question.limit())
+                        .toList());
     }
 
-    private RecentRequest describe(Noted noted) {
+    Ring.Slice<Noted> from(long number) {
+        return recent.from(number);
+    }
+
+    RecentRequest describe(Noted noted) {
         InetSocketAddress from = noted.from();
         return new RecentRequest(
                 Instant.ofEpochMilli(noted.endMillis()).toString(),
@@ -158,6 +163,11 @@ public final class RecentRequests {
                 noted.sent(),
                 TimeUnit.NANOSECONDS.toMicros(noted.nanos()) / 1000.0,
                 noted.complete());
+    }
+
+    static boolean mentions(RecentRequest request, String part) {
+        String wanted = part.toLowerCase(Locale.ROOT);
+        return texts(request).anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(wanted));
     }
 
     private static Stream<String> texts(RecentRequest request) {

@@ -1,5 +1,5 @@
 /**
- * Searches the audit logs and the recent requests of all nodes, each of which keeps only its own.
+ * Collects the audit records, requests, reports and log levels of all nodes, each of which keeps only its own.
  *
  * <p>May use: Jackson.
  */

@@ -46,6 +46,7 @@ import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
+import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.branding.StoredBranding;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.PublicAddresses;
@@ -57,6 +58,7 @@ import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.health.HardwareInventory;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.inspect.Inspection;
+import io.coffer.gateway.feature.inspect.ProcessView;
 import io.coffer.gateway.feature.quota.QuotaSurvey;
 import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.feature.rate.RateLimits;
@@ -129,7 +131,8 @@ abstract class AdminFixture {
     final CrashableFileSystem auditDisk = new CrashableFileSystem();
     final FileSink auditFiles = new FileSink(auditDisk, 1 << 20, 2);
     final Inspection inspection = Inspection.of(
-            new Inspection.Local(Inspection.Local.ALONE.id(), "gw-1", Optional.of(auditFiles.files()), Relay.NONE),
+            new Inspection.Local(
+                    Inspection.Local.ALONE.id(), "gw-1", Optional.of(auditFiles.files()), Relay.NONE, ProcessView.NONE),
             sealer.sealer());
     final Domains domains =
             new Domains(metadata, sealer.sealer(), new Hosts(profiles, List.of("s3.example.com")), clock);
@@ -194,6 +197,7 @@ abstract class AdminFixture {
             new KeyRewraps(new KeyRewraps.Parts(
                     metadata, new ClusterMapCache(metadata, clock), masterKeys, clock, new SecureRandom(), 1)),
             inspection,
+            new AlarmDelivery(AlarmDelivery.Settings.NONE, health::latest, metadata, inspection.peers(), clock),
             new DeliveryParts(
                     new StoredObjects(objects, masterKeys),
                     new DeliveryAccess(new StoredOwners(new AccountBlocks(metadata, clock)), masterKeys, clock),

@@ -242,6 +242,14 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FOR       GET health
             FOR       GET history
             FOR       GET certificates
+            FOR       GET alarm-destinations
+            FO        POST alarm-destinations/test
+            FOR       POST trace
+            FOR       GET trace?after=0
+            FOR       GET log-levels
+            FO        POST log-levels {'level':'debug'}
+            FO        DELETE log-levels
+            FO        GET support-bundle?node=none
             -*        GET branding
             F         PUT branding {}
             FOR       GET prices

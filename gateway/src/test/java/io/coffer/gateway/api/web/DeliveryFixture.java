@@ -29,6 +29,7 @@ import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
+import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.delivery.cache.CacheSettings;
 import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.store.kms.LocalRootKey;
@@ -108,6 +109,7 @@ abstract class DeliveryFixture {
                         observed::add,
                         audited::add,
                         Inspection.Local.ALONE,
+                        AlarmDelivery.Settings.NONE,
                         Outbound.DEFAULT,
                         Sources.NONE,
                         Optional::empty,

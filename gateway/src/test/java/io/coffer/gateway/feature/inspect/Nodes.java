@@ -29,7 +29,8 @@ public final class Nodes {
 
     public Inspection start(String name, Optional<AuditFiles> files) {
         NodeId id = register(name, Node.State.UP);
-        Inspection inspection = Inspection.of(new Inspection.Local(id, name, files, new Direct(id)), sealer);
+        Inspection inspection =
+                Inspection.of(new Inspection.Local(id, name, files, new Direct(id), ProcessView.NONE), sealer);
         listening.put(id, inspection.peers());
         return inspection;
     }

@@ -20,7 +20,8 @@ class RecentRequestsTest {
             new Account(new AccountId("000000000002"), "f".repeat(64), "lab", "", false, true, 0), "AKIALAB");
 
     private final Nodes nodes = new Nodes();
-    private final RecentRequests here = nodes.start("gw-1", Optional.empty()).requests();
+    private final Inspection first = nodes.start("gw-1", Optional.empty());
+    private final RecentRequests here = first.requests();
     private final RecentRequests there = nodes.start("gw-2", Optional.empty()).requests();
     private long now = 1_767_261_600_000L;
 
@@ -61,6 +62,50 @@ class RecentRequestsTest {
         assertThat(targets(Kind.RECENT, "", 2)).containsExactly("/b/3", "/b/2");
         assertThat(targets(Kind.RECENT, "LAB", 10)).containsExactly("/b/3", "/b/1");
         assertThat(here.list(Kind.SLOW, "", 1).omissions()).containsExactly(new Omission("gw-3", Omission.Reason.DOWN));
+    }
+
+    private LiveRequests.Batch trace(String cursor, String bucket, boolean errors, long slowMillis) {
+        return first.live().after(cursor, new LiveRequests.Filter(bucket, errors, slowMillis, ""));
+    }
+
+    private static List<String> targets(LiveRequests.Batch batch) {
+        return batch.requests().stream().map(RecentRequest::target).toList();
+    }
+
+    @Test
+    void aTraceShowsEachLaterRequestOnceAndInOrder() {
+        note(there, LAB, "/b/earlier", 200, "", 1, 0);
+        String start = LiveRequests.start(now);
+        note(there, LAB, "/b/slow", 200, "", 700, 0);
+        note(here, LAB, "/bb/denied", 403, "a policy denies it", 1, 0);
+        note(there, LAB, "/b", 404, "", 1, 0);
+
+        LiveRequests.Batch all = trace(start, "", false, 0);
+        assertThat(targets(all)).containsExactly("/b/slow", "/bb/denied", "/b");
+        assertThat(targets(trace(start, "b", false, 0))).containsExactly("/b/slow", "/b");
+        assertThat(targets(trace(start, "", true, 0))).containsExactly("/bb/denied", "/b");
+        assertThat(targets(trace(start, "", false, 500))).containsExactly("/b/slow");
+
+        note(nodes.start("gw-3", Optional.empty()).requests(), LAB, "/b/new", 200, "", 1, 0);
+        assertThat(targets(trace(all.next(), "", false, 0))).containsExactly("/b/new");
+    }
+
+    @Test
+    void aTraceCountsTheRequestsThatItWasTooSlowFor() {
+        LiveRequests.Batch batch = trace(LiveRequests.start(now), "", false, 0);
+        for (int i = 0; i < RecentRequests.TRACED + 7; i++) {
+            note(there, LAB, "/b/" + i, 200, "", 1, 0);
+        }
+        long missed = 0;
+        int shown = 0;
+        do {
+            batch = trace(batch.next(), "", false, 0);
+            missed += batch.missed();
+            shown += batch.requests().size();
+        } while (batch.more());
+
+        assertThat(missed).isEqualTo(7);
+        assertThat(shown).isEqualTo(RecentRequests.TRACED);
     }
 
     @Test

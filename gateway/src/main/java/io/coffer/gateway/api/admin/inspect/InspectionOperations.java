@@ -99,7 +99,7 @@ final class InspectionOperations {
         return new RequestList(result.requests(), result.omissions());
     }
 
-    private static String text(AdminRequest request, String name) throws AdminException {
+    static String text(AdminRequest request, String name) throws AdminException {
         String text = request.parameter(name);
         if (text.length() > MAX_TEXT) {
             throw AdminException.invalid("'" + name + "' has at most " + MAX_TEXT + " characters");

@@ -1,4 +1,8 @@
-/** The admin routes for the audit log and for recent requests. */
+/**
+ * The admin routes for the audit log, requests, log levels and the support bundle.
+ *
+ * <p>May use: Jackson.
+ */
 @NullMarked
 package io.coffer.gateway.api.admin.inspect;
 

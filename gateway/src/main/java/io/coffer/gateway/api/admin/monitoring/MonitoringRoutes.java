@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.admin.monitoring;
 
 import static io.coffer.gateway.api.admin.route.Access.FULL;
+import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
 import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Access.UNSIGNED;
 import static io.coffer.gateway.api.admin.route.Route.route;
@@ -19,6 +20,7 @@ public final class MonitoringRoutes {
         HealthOperations health = new HealthOperations(parts);
         HistoryOperations history = new HistoryOperations(parts.history());
         BrandingOperations branding = new BrandingOperations(parts.branding());
+        DestinationOperations destinations = new DestinationOperations(parts.alarmDelivery());
         return List.of(
                 route(
                                 "GetHealth",
@@ -26,6 +28,18 @@ public final class MonitoringRoutes {
                                 READ_ONLY,
                                 "Shows the alarms, the failures that the cluster tolerates now, and its capacity with a forecast.")
                         .answers(HealthOperations.HealthReport.class, health::show),
+                route(
+                                "ListAlarmDestinations",
+                                "GET alarm-destinations",
+                                READ_ONLY,
+                                "Lists the destinations of alarm messages on all gateways.")
+                        .answers(DestinationOperations.AlarmDestinationList.class, destinations::list),
+                route(
+                                "TestAlarmDestinations",
+                                "POST alarm-destinations/test",
+                                OPERATIONS,
+                                "Sends a test message to the destinations of this gateway, and returns the outcomes.")
+                        .answers(DestinationOperations.AlarmDestinationList.class, destinations::test),
                 route(
                                 "GetHistory",
                                 "GET history",

@@ -17,6 +17,7 @@ import io.coffer.gateway.access.settings.ProfileChanges;
 import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.switches.SwitchSource;
+import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.branding.StoredBranding;
 import io.coffer.gateway.feature.domain.Domains;
 import io.coffer.gateway.feature.health.ClusterHealth;
@@ -74,6 +75,7 @@ public record AdminParts(
         KeyStore keys,
         KeyRewraps rewraps,
         Inspection inspection,
+        AlarmDelivery alarmDelivery,
         DeliveryParts delivery,
         Metering metering,
         RateLimits rateLimits,

@@ -78,6 +78,8 @@ public final class OpenApi {
             bytes(responses.putObject("200").put("description", "The object."));
             bytes(responses.putObject("206").put("description", "The range that was asked for."));
             responses.putObject("304").put("description", "Not modified.");
+        } else if (shape == Route.Shape.ZIP) {
+            bytes(responses.putObject("200").put("description", "The ZIP file."));
         } else if (shape == Route.Shape.CSV) {
             responses
                     .putObject("200")

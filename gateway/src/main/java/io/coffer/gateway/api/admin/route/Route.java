@@ -51,6 +51,7 @@ public record Route(
         /** The bytes of an object. */
         BYTES,
         CSV,
+        ZIP,
         PAGE
     }
 
@@ -61,7 +62,7 @@ public record Route(
 
     /** Whether calls that succeed are audited too. */
     public boolean isAudited() {
-        return changes || answer.shape() == Shape.BYTES;
+        return changes || answer.shape() == Shape.BYTES || answer.shape() == Shape.ZIP;
     }
 
     public String path() {
@@ -163,6 +164,11 @@ public record Route(
         /** The route changes nothing, but every call of it is audited. */
         public Route downloads(Operation<Download> operation) {
             return build(Shape.BYTES, Download.class, operation);
+        }
+
+        /** Every call of the route is audited. */
+        public Route archives(Operation<Archive> operation) {
+            return build(Shape.ZIP, Archive.class, operation);
         }
 
         public Route exports(Operation<Csv> operation) {

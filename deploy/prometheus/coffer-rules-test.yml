@@ -1,0 +1,183 @@
+# The cases for: promtool test rules coffer-rules-test.yml
+# Samples are a minute apart.
+rule_files: [coffer-rules.yml]
+evaluation_interval: 1m
+tests:
+  - name: An alarm of any kind fires once, although two gateways report it
+    interval: 1m
+    input_series:
+      - {series: 'coffer_alarms{job="coffer", instance="gw-1", kind="of_a_later_release", severity="critical"}', values: 1x30}
+      - {series: 'coffer_alarms{job="coffer", instance="gw-1", kind="node_down", severity="warning"}', values: 1x30}
+      - {series: 'coffer_alarms{job="coffer", instance="gw-2", kind="of_a_later_release", severity="critical"}', values: 1x30}
+      - {series: 'coffer_alarms{job="coffer", instance="gw-2", kind="node_down", severity="warning"}', values: 1x30}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples:
+          - {labels: '{alertname="CofferCriticalAlarm"}', value: 1}
+          - {labels: '{alertname="CofferWarning"}', value: 1}
+
+  - name: An alarm keeps firing while gateways restart and take turns to report it
+    interval: 1m
+    input_series:
+      - {series: 'coffer_alarms{job="coffer", instance="gw-1", kind="of_a_later_release", severity="critical"}', values: 1x30 stale _x5 NaN 1x30}
+      - {series: 'coffer_alarms{job="coffer", instance="gw-2", kind="of_a_later_release", severity="critical"}', values: NaN 1x44 stale _x30}
+      - {series: 'coffer_alarms{job="coffer", instance="gw-1", kind="node_down", severity="warning"}', values: 1x30 stale _ NaN 1x30}
+    promql_expr_test:
+      - expr: sum by (alertname) (count_over_time(ALERTS{alertstate="firing"}[29m30s]))
+        eval_time: 60m
+        exp_samples:
+          - {labels: '{alertname="CofferCriticalAlarm"}', value: 30}
+          - {labels: '{alertname="CofferWarning"}', value: 30}
+
+  - name: No gateway knows the alarms
+    interval: 1m
+    input_series:
+      - {series: 'coffer_map_revision{job="coffer", instance="meta-1"}', values: 7x15}
+      - {series: 'coffer_alarms{job="coffer", instance="gw-1", kind="of_a_later_release", severity="critical"}', values: NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="CofferAlarmsUnknown"}', value: 1}
+
+  - name: One process is down
+    interval: 1m
+    input_series:
+      - {series: 'up{job="coffer", instance="data-1"}', values: 0x10}
+      - {series: 'up{job="coffer", instance="gw-1"}', values: 1x10}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="CofferProcessDown"}', value: 1}
+
+  - name: All processes are down
+    interval: 1m
+    input_series:
+      - {series: 'up{job="coffer", instance="data-1"}', values: 0x10}
+      - {series: 'up{job="coffer", instance="gw-1"}', values: 0x10}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="CofferAllProcessesDown"}', value: 1}
+
+  - name: A group has stopped, and a restart does not hide damage or a difference
+    interval: 1m
+    input_series:
+      - {series: 'coffer_metadata_stopped{job="coffer", instance="meta-1", group="1"}', values: 1x60}
+      - {series: 'coffer_metadata_damaged{job="coffer", instance="meta-1", group="1"}', values: 1 stale 0x60}
+      - {series: 'coffer_metadata_differs{job="coffer", instance="meta-1", group="1"}', values: 1 stale 0x60}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 60m
+        exp_samples:
+          - {labels: '{alertname="CofferMetadataStopped"}', value: 1}
+          - {labels: '{alertname="CofferMetadataDamaged"}', value: 1}
+          - {labels: '{alertname="CofferMetadataDiffers"}', value: 1}
+
+  - name: Elections go on
+    interval: 1m
+    input_series:
+      - {series: 'coffer_raft_term{job="coffer", instance="meta-1", group="1"}', values: 1+1x60}
+      - {series: 'coffer_raft_term{job="coffer", instance="meta-2", group="1"}', values: 1+1x60}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 50m
+        exp_samples:
+          - {labels: '{alertname="CofferFrequentElections"}', value: 1}
+
+  - name: A follower stays behind under two leaders
+    interval: 1m
+    input_series:
+      - {series: 'coffer_raft_follower_lag_entries{job="coffer", instance="meta-1", group="1"}', values: 20000x8 0x20}
+      - {series: 'coffer_raft_follower_lag_entries{job="coffer", instance="meta-2", group="1"}', values: 0x9 20000x20}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 17m
+        exp_samples:
+          - {labels: '{alertname="CofferFollowerBehind"}', value: 1}
+
+  - name: The metadata are overloaded, and requests fail
+    interval: 1m
+    input_series:
+      - {series: 'coffer_metadata_turned_away_total{job="coffer", instance="meta-1", group="1"}', values: 0+5x20}
+      - {series: 'coffer_s3_requests_seconds_count{job="coffer", instance="gw-1", status="5xx"}', values: 0+5x20}
+      - {series: 'coffer_s3_requests_seconds_count{job="coffer", instance="gw-1", status="2xx"}', values: 0+100x20}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="CofferMetadataOverloaded"}', value: 1}
+          - {labels: '{alertname="CofferRequestsFailing"}', value: 1}
+
+  - name: Disks are full, unopened and corrupt
+    interval: 1m
+    input_series:
+      - {series: 'coffer_backup_given_up_bytes_total{job="coffer", instance="meta-1"}', values: 0 0 4096x20}
+      - {series: 'coffer_disks_unopened{job="coffer", instance="data-1"}', values: 1x20}
+      - {series: 'coffer_disk_corruptions_total{job="coffer", instance="data-1", path="/disk"}', values: 0 0 1x20}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="CofferBackupDataDeleted"}', value: 1}
+          - {labels: '{alertname="CofferDiskUnopened"}', value: 1}
+          - {labels: '{alertname="CofferDiskCorruption"}', value: 1}
+
+  - name: The Vault token of one gateway expires
+    interval: 1m
+    input_series:
+      - {series: 'coffer_vault_token_left_seconds{job="coffer", instance="gw-1"}', values: 200000-60x20}
+      - {series: 'coffer_vault_token_left_seconds{job="coffer", instance="gw-2"}', values: 900000-60x20}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 16m
+        exp_samples:
+          - {labels: '{alertname="CofferVaultTokenExpiring"}', value: 1}
+
+  - name: An audit destination fails and loses records
+    interval: 1m
+    input_series:
+      - {series: 'coffer_audit_failures_total{job="coffer", instance="gw-1", sink="syslog"}', values: 0+2x20}
+      - {series: 'coffer_audit_dropped_total{job="coffer", instance="gw-1", sink="syslog", series="changes"}', values: 0 0 3x20}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="CofferAuditFailing"}', value: 1}
+          - {labels: '{alertname="CofferAuditRecordsLost"}', value: 1}
+
+  # At minute 21, meta-1, data-1 and gw-1 restart, and meta-2 becomes the leader. Counters begin again at zero.
+  - name: Nothing fires through restarts and a change of leader
+    interval: 1m
+    input_series:
+      - {series: 'up{job="coffer", instance="meta-1"}', values: 1x20 0 0 1x60}
+      - {series: 'up{job="coffer", instance="data-1"}', values: 1x20 0 0 1x60}
+      - {series: 'up{job="coffer", instance="gw-1"}', values: 1x20 0 0 1x60}
+      - {series: 'up{job="coffer", instance="meta-2"}', values: 1x80}
+      - {series: 'coffer_map_revision{job="coffer", instance="meta-2"}', values: 7x80}
+      - {series: 'coffer_alarms{job="coffer", instance="gw-1", kind="of_a_later_release", severity="critical"}', values: 0x20 stale _ NaN 0x60}
+      - {series: 'coffer_alarms{job="coffer", instance="gw-2", kind="of_a_later_release", severity="critical"}', values: 0x20 1 0x60}
+      - {series: 'coffer_alarms{job="coffer", instance="gw-2", kind="node_down", severity="warning"}', values: 0x20 1x4 0x60}
+      - {series: 'coffer_metadata_stopped{job="coffer", instance="meta-1", group="1"}', values: 0x19 1 stale _ 0x60}
+      - {series: 'coffer_metadata_damaged{job="coffer", instance="meta-1", group="1"}', values: 0x19 0 stale _ 0x60}
+      - {series: 'coffer_metadata_differs{job="coffer", instance="meta-1", group="1"}', values: 0x19 0 stale _ 0x60}
+      - {series: 'coffer_raft_term{job="coffer", instance="meta-1", group="1"}', values: 50x20 stale _ 0 56x60}
+      - {series: 'coffer_raft_term{job="coffer", instance="meta-2", group="1"}', values: 50x20 53 56x60}
+      - {series: 'coffer_raft_follower_lag_entries{job="coffer", instance="meta-1", group="1"}', values: 3x20 stale _ 0x60}
+      - {series: 'coffer_raft_follower_lag_entries{job="coffer", instance="meta-2", group="1"}', values: 0x20 15000 30000 45000 20000 3x60}
+      - {series: 'coffer_metadata_turned_away_total{job="coffer", instance="meta-2", group="1"}', values: 0x20 40x60}
+      - {series: 'coffer_backup_given_up_bytes_total{job="coffer", instance="meta-1"}', values: 4096x20 stale _ 0x60}
+      - {series: 'coffer_disks_unopened{job="coffer", instance="data-1"}', values: 0x20 stale _ 2 0x60}
+      - {series: 'coffer_disk_corruptions_total{job="coffer", instance="data-1", path="/disk"}', values: 3x20 stale _ 0x60}
+      - {series: 'coffer_vault_token_left_seconds{job="coffer", instance="gw-1"}', values: 900000x20 stale _ NaN 900000x60}
+      - {series: 'coffer_audit_failures_total{job="coffer", instance="gw-1", sink="syslog"}', values: 9x20 stale _ 0 1x60}
+      - {series: 'coffer_audit_dropped_total{job="coffer", instance="gw-1", sink="syslog", series="changes"}', values: 3x20 stale _ 0x60}
+      - {series: 'coffer_s3_requests_seconds_count{job="coffer", instance="gw-2", status="5xx"}', values: 0x20 30 60x60}
+      - {series: 'coffer_s3_requests_seconds_count{job="coffer", instance="gw-2", status="2xx"}', values: 0+100x80}
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[80m])
+        eval_time: 80m
+        exp_samples: []

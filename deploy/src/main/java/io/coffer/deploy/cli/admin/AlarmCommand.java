@@ -1,0 +1,44 @@
+package io.coffer.deploy.cli.admin;
+
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import tools.jackson.databind.JsonNode;
+
+/** {@code coffer admin alarm}. */
+@Command(
+        name = "alarm",
+        description = "Messages about alarms, by e-mail and webhook. 'health' lists the alarms.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
+final class AlarmCommand extends Noun {
+    private static final List<String> COLUMNS = List.of("node", "destination", "address", "lastSent", "failure");
+
+    @Command(
+            name = "destinations",
+            description = "List the destinations of all gateways, with the outcome of their last messages.",
+            mixinStandardHelpOptions = true)
+    int destinations() throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            JsonNode list = client.get("alarm-destinations");
+            admin.print(list.path("items"), COLUMNS);
+            return InspectionCommands.requireComplete(list.path("omissions"));
+        }
+    }
+
+    @Command(
+            name = "test",
+            description = "Send a test message to the destinations of the gateway that is called.",
+            mixinStandardHelpOptions = true)
+    int test() throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            JsonNode items = client.post(Map.of(), "alarm-destinations", "test").path("items");
+            admin.print(items, COLUMNS);
+            if (items.valueStream()
+                    .anyMatch(item -> !item.path("failure").asString("").isEmpty())) {
+                throw new AdminFailure("a destination has not accepted the test message");
+            }
+        }
+        return 0;
+    }
+}

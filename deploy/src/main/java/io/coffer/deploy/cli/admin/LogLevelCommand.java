@@ -1,0 +1,76 @@
+package io.coffer.deploy.cli.admin;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** {@code coffer admin log-level}. Its commands print what they got, and then fail if a node has not answered. */
+@Command(
+        name = "log-level",
+        description = "The log levels of running processes.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
+final class LogLevelCommand extends Noun {
+    private static final String PATH = "log-levels";
+    private static final String NODE = "The name or id of one node. Default: all nodes";
+
+    @Command(name = "list", description = "List the changed levels of all nodes.", mixinStandardHelpOptions = true)
+    int list() throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            return print(client.get(PATH));
+        }
+    }
+
+    @Command(
+            name = "set",
+            description = "Change the level of a logger for a limited time.",
+            mixinStandardHelpOptions = true)
+    int set(
+            @Parameters(paramLabel = "LEVEL", description = "error, warn, info or debug.") String level,
+            @Option(
+                            names = "--logger",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "A class or a package, in full or as the log shortens it. Default: io.coffer")
+                    String logger,
+            @Option(names = "--node", paramLabel = "NODE", defaultValue = "", description = NODE) String node,
+            @Option(
+                            names = "--for",
+                            paramLabel = "DURATION",
+                            defaultValue = "",
+                            description = "The time until the configured level returns, up to 1d. Default: 15min")
+                    String duration)
+            throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            return print(
+                    client.post(given("level", level, "logger", logger, "node", node, "duration", duration), PATH));
+        }
+    }
+
+    @Command(
+            name = "reset",
+            description = "Return to the configured levels now, and list the changes that end.",
+            mixinStandardHelpOptions = true)
+    int reset(
+            @Option(
+                            names = "--logger",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "One logger. Default: all loggers")
+                    String logger,
+            @Option(names = "--node", paramLabel = "NODE", defaultValue = "", description = NODE) String node)
+            throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            return print(Objects.requireNonNull(client.ask("DELETE", Map.of("logger", logger, "node", node), PATH)));
+        }
+    }
+
+    private int print(JsonNode list) throws AdminFailure {
+        admin.print(list.path("items"), List.of("node", "logger", "level", "until"));
+        return InspectionCommands.requireComplete(list.path("omissions"));
+    }
+}

@@ -1,0 +1,31 @@
+import type { en } from "./en";
+
+export const de: typeof en = {
+  destinations: "Alarmmeldungen",
+  destinationsText: "Die Ziele, die von Beginn und Ende der Alarme erfahren.",
+  noDestinations: "Keine Ziele",
+  noDestinationsText: "Setzen Sie alarms.email oder alarms.webhook in der Konfiguration der Gateways.",
+  sendTest: "Testnachricht senden",
+  testSent: "Die Testnachricht wurde gesendet.",
+  destination: "Ziel",
+  node: "Knoten",
+  lastSent: "Letzte Nachricht",
+  failure: "Fehler",
+  levels: "Log-Level",
+  levelsText: "Änderungen gelten für begrenzte Zeit, danach gilt wieder das konfigurierte Level.",
+  noLevels: "Keine geänderten Level",
+  noLevelsText: "Alle Knoten protokollieren mit ihrem konfigurierten Level.",
+  changeLevel: "Level ändern",
+  change: "Ändern",
+  resetLevels: "Alle zurücksetzen",
+  levelsReset: "Die konfigurierten Level gelten wieder.",
+  logger: "Logger",
+  level: "Level",
+  until: "Bis",
+  allNodes: "Alle Knoten",
+  duration: "Dauer",
+  bundle: "Support-Paket",
+  bundleText:
+    "Eine ZIP-Datei mit dem Zustand des Clusters und den Einstellungen, Logs, Threads und Metriken seiner Knoten. Sie enthält keine Geheimnisse, aber ihre Logs können Konten, Buckets und Objekte nennen.",
+  download: "Herunterladen",
+};

@@ -1,0 +1,31 @@
+import type { en } from "./en";
+
+export const ko: typeof en = {
+  destinations: "알람 메시지",
+  destinationsText: "알람의 시작과 종료를 통지받는 대상입니다.",
+  noDestinations: "대상 없음",
+  noDestinationsText: "게이트웨이 설정에서 alarms.email 또는 alarms.webhook을 지정하세요.",
+  sendTest: "테스트 메시지 보내기",
+  testSent: "테스트 메시지를 보냈습니다.",
+  destination: "대상",
+  node: "노드",
+  lastSent: "마지막 메시지",
+  failure: "오류",
+  levels: "로그 수준",
+  levelsText: "변경은 제한된 시간 동안 적용되며, 이후 설정된 수준으로 돌아갑니다.",
+  noLevels: "변경된 수준 없음",
+  noLevelsText: "모든 노드가 설정된 수준으로 기록합니다.",
+  changeLevel: "수준 변경",
+  change: "변경",
+  resetLevels: "모두 초기화",
+  levelsReset: "설정된 수준이 다시 적용됩니다.",
+  logger: "로거",
+  level: "수준",
+  until: "종료 시각",
+  allNodes: "모든 노드",
+  duration: "기간",
+  bundle: "지원 번들",
+  bundleText:
+    "클러스터 상태와 각 노드의 설정, 로그, 스레드, 메트릭을 담은 ZIP 파일입니다. 비밀 정보는 없지만 로그에 계정, 버킷, 객체 이름이 포함될 수 있습니다.",
+  download: "다운로드",
+};

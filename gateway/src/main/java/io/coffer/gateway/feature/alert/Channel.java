@@ -1,0 +1,189 @@
+package io.coffer.gateway.feature.alert;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.metric.MetricSet;
+import io.coffer.gateway.core.audit.Redaction;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.peer.Peers;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps one destination informed. A message is the difference between the alarms and the {@link Ledger}, and it is entered there after it was
+ * sent. A crash between the two repeats the message and never loses it.
+ *
+ * <p>Gateways may see different alarms, so one of them holds a lease for as long as anything is announced. While the ledger cannot be stored,
+ * the gateways elect a sender instead, which enters its messages later. Only {@link #send} and {@link #state} are thread-safe.
+ */
+final class Channel {
+    private static final Logger LOG = LoggerFactory.getLogger(Channel.class);
+
+    /** It is renewed when a third has passed, which leaves time for a slow message. */
+    private static final long LEASE_MILLIS = Duration.ofMinutes(3).toMillis();
+
+    /** Bounds the ledger and the messages, and leaves room for other kinds when a whole rack fails. */
+    private static final int MAX_OF_A_KIND = 20;
+
+    private static final int MAX_FAILURE = 300;
+
+    private final Destination destination;
+    private final String store;
+    private final Peers.Peer self;
+    private final MetadataService metadata;
+    private final NamedValue<Ledger, RequestException> stored;
+    private final LongAdder sent;
+    private final LongAdder failures;
+
+    /** The sent changes that the stored ledger lacks. */
+    private final Map<String, Optional<Notice>> unstored = new HashMap<>();
+
+    /** The alarms that a failed message contained. They are announced even if they end before the destination returns. */
+    private final Map<String, Notice> undelivered = new LinkedHashMap<>();
+
+    /** The last ledger that was read, with the unstored changes. */
+    private volatile Ledger known = Ledger.EMPTY;
+
+    private volatile boolean standingIn;
+    private volatile boolean hasUnstored;
+    private volatile long sentMillis;
+    private volatile String failure = "";
+
+    Channel(Destination destination, String store, Peers.Peer self, MetadataService metadata, MetricSet metrics) {
+        this.destination = destination;
+        this.store = store;
+        this.self = self;
+        this.metadata = metadata;
+        this.stored = new NamedValue<>(
+                metadata, ValueNames.ALARM_LEDGER + destination.name(), Ledger.EMPTY, Ledger::decode, Ledger::encode);
+        MetricSet own = metrics.labelled("destination", destination.name());
+        this.sent = own.counter("coffer.alarm.messages.sent", "Alarm messages that a destination has accepted");
+        this.failures = own.counter("coffer.alarm.messages.failed", "Attempts to send an alarm message that failed");
+    }
+
+    /**
+     * Sends one message if something has changed and this gateway is the sender.
+     *
+     * @param reachable whether the system group answers
+     * @param elected asks the other gateways whether this one sends while the ledger cannot be stored
+     */
+    void step(AlarmTimes times, boolean reachable, Predicate<Message> elected, long now) throws IOException {
+        standingIn = !reachable || !claim(times, now);
+        Message message = changes(times, now);
+        if (message.isEmpty()) {
+            return;
+        }
+        if (standingIn ? !elected.test(message) : !holdsLease(known, now)) {
+            return;
+        }
+        try {
+            send(message);
+        } catch (IOException e) {
+            message.began().forEach(notice -> undelivered.put(notice.id(), notice));
+            // Another gateway may reach the destination.
+            store(ledger -> holdsLease(ledger, now) ? ledger.leasedTo("", 0) : ledger);
+            throw e;
+        }
+        message.began().forEach(notice -> unstored.put(notice.id(), Optional.of(notice)));
+        message.ended().forEach(notice -> unstored.put(notice.id(), Optional.empty()));
+        undelivered.clear();
+        known = known.with(unstored);
+        hasUnstored = true;
+        store(ledger -> ledger);
+    }
+
+    /** Reads the ledger, and takes or renews the lease if there is work. Returns false if the ledger cannot be read or stored. */
+    private boolean claim(AlarmTimes times, long now) {
+        standingIn = false;
+        return store(ledger -> {
+            known = ledger;
+            long left = ledger.untilMillis() - now;
+            boolean open = holdsLease(ledger, now) ? left < LEASE_MILLIS * 2 / 3 : left <= 0;
+            boolean needed =
+                    !ledger.announced().isEmpty() || !changes(times, now).isEmpty();
+            return open && needed ? ledger.leasedTo(self.id().toString(), now + LEASE_MILLIS) : ledger;
+        });
+    }
+
+    private boolean holdsLease(Ledger ledger, long now) {
+        return ledger.sender().equals(self.id().toString()) && ledger.untilMillis() > now;
+    }
+
+    /** Stores a change together with the unstored ones. Returns false if that is not possible now. */
+    private boolean store(UnaryOperator<Ledger> change) {
+        try {
+            if (standingIn || !metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+                return false;
+            }
+            known = stored.update(ledger -> change.apply(ledger.with(unstored))).value();
+            unstored.clear();
+            hasUnstored = false;
+            return true;
+        } catch (RequestException | RefusedException e) {
+            LOG.debug("the announced alarms cannot be stored now", e);
+            return false;
+        }
+    }
+
+    private Message changes(AlarmTimes times, long now) {
+        undelivered.keySet().removeAll(known.announced().keySet());
+        Map<String, Notice> due = new LinkedHashMap<>();
+        times.due().forEach(notice -> due.put(notice.id(), notice));
+        undelivered.forEach(due::putIfAbsent);
+        due.keySet().removeAll(known.announced().keySet());
+        Map<String, Integer> counts = new HashMap<>();
+        known.announced().values().forEach(notice -> counts.merge(notice.kind(), 1, Integer::sum));
+        List<Notice> began = new ArrayList<>();
+        for (Notice notice : due.values()) {
+            if (counts.merge(notice.kind(), 1, Integer::sum) <= MAX_OF_A_KIND) {
+                began.add(notice);
+            } else {
+                undelivered.remove(notice.id());
+            }
+        }
+        List<Notice> ended =
+                known.announced().values().stream().filter(times::hasEnded).toList();
+        return new Message(store, self.name(), now, began, ended, due.size() - began.size());
+    }
+
+    void send(Message message) throws IOException {
+        try {
+            destination.send(message);
+        } catch (IOException e) {
+            String reason = Redaction.forLog(Objects.requireNonNullElse(e.getMessage(), e.toString()), MAX_FAILURE);
+            failures.increment();
+            failure = reason;
+            throw new IOException("the destination " + destination.name() + " has not accepted a message: " + reason);
+        }
+        sent.increment();
+        sentMillis = message.millis();
+        failure = "";
+    }
+
+    AlarmDelivery.State state() {
+        return new AlarmDelivery.State(
+                self.name(),
+                destination.name(),
+                destination.address(),
+                sentMillis,
+                failure,
+                standingIn,
+                hasUnstored,
+                known.announced().keySet());
+    }
+}

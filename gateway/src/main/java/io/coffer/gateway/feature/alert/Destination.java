@@ -1,0 +1,26 @@
+package io.coffer.gateway.feature.alert;
+
+import java.io.IOException;
+import java.time.Duration;
+
+/** A receiver of alarm messages. Thread-safe. */
+public abstract class Destination {
+    /** The longest wait for a connection, and for each response. */
+    public static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** Gives a password or token for each message; it is empty if there is none. */
+    @FunctionalInterface
+    public interface Credential {
+        String get() throws IOException;
+    }
+
+    Destination() {}
+
+    /** The name in metrics and stored values. */
+    abstract String name();
+
+    /** The recipients or the host, without secrets. */
+    abstract String address();
+
+    abstract void send(Message message) throws IOException;
+}

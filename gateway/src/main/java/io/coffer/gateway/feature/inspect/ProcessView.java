@@ -1,0 +1,70 @@
+package io.coffer.gateway.feature.inspect;
+
+import java.time.Duration;
+import java.util.List;
+
+/** The logging and the inner state of this process. No text of it contains a secret. Thread-safe. */
+public interface ProcessView {
+    /** For a gateway without a process around it. */
+    ProcessView NONE = new ProcessView() {
+        @Override
+        public String read(Part part) {
+            return "";
+        }
+
+        @Override
+        public List<ChangedLevel> levels() {
+            return List.of();
+        }
+
+        @Override
+        public List<ChangedLevel> setLevel(String logger, Level level, Duration duration) {
+            throw new IllegalArgumentException("there is no logger '" + logger + "'");
+        }
+
+        @Override
+        public List<ChangedLevel> resetLevel(String logger) {
+            return List.of();
+        }
+    };
+
+    /** The files of a node in a support bundle, the cheapest first. */
+    enum Part {
+        VERSION,
+        SETTINGS,
+        LOG,
+        THREADS,
+        METRICS
+    }
+
+    /** The levels that an operator may set. */
+    enum Level {
+        ERROR,
+        WARN,
+        INFO,
+        DEBUG
+    }
+
+    /** A level that applies until a time, after which the configured one returns. */
+    record ChangedLevel(String logger, Level level, long untilMillis) {}
+
+    String read(Part part);
+
+    List<ChangedLevel> levels();
+
+    /**
+     * Returns the changes, with the full names of their loggers.
+     *
+     * @param logger a full name, or one that is abbreviated as in the log
+     * @throws IllegalArgumentException with a message for the operator, if nothing was changed
+     */
+    List<ChangedLevel> setLevel(String logger, Level level, Duration duration);
+
+    /**
+     * Ends changes early, and returns them.
+     *
+     * @param logger empty for all
+     * @throws IllegalArgumentException if there is no such logger
+     */
+    List<ChangedLevel> resetLevel(String logger);
+}
