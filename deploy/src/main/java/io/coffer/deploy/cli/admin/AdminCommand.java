@@ -139,7 +139,6 @@ public final class AdminCommand implements Callable<Integer> {
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON.")
     private boolean json;
 
-    private boolean printed;
     private @Nullable Progress progress;
 
     public AdminCommand() {
@@ -164,21 +163,15 @@ public final class AdminCommand implements Callable<Integer> {
                 .setExecutionStrategy(AdminCommand::execute);
     }
 
-    /** Runs a command line. After an admin command it erases the progress, and with {@code --json} prints {@code {}} if a success printed nothing. */
+    /** Runs a command line. After an admin command it erases the progress. */
     public static int execute(CommandLine.ParseResult parsed) {
-        Integer help = CommandLine.executeHelpRequest(parsed);
-        if (help != null) {
-            return help;
-        }
         Optional<AdminCommand> admin = parsed.asCommandLineList().stream()
                 .map(command -> command.getCommandSpec().userObject())
                 .filter(AdminCommand.class::isInstance)
                 .map(AdminCommand.class::cast)
                 .findFirst();
         try {
-            int code = new CommandLine.RunLast().execute(parsed);
-            admin.filter(one -> code == 0 && one.json && !one.printed).ifPresent(one -> one.print("{}"));
-            return code;
+            return new CommandLine.RunLast().execute(parsed);
         } finally {
             admin.ifPresent(one -> one.progress(""));
         }
@@ -395,11 +388,6 @@ public final class AdminCommand implements Callable<Integer> {
         return json;
     }
 
-    /** Says that the command prints JSON lines, of which there may be none. */
-    void printsLines() {
-        printed = true;
-    }
-
     /** Shows how far the command is, until the next call or the next output. */
     void progress(String text) {
         if (progress == null) {
@@ -447,7 +435,6 @@ public final class AdminCommand implements Callable<Integer> {
 
     void write(String text) {
         progress("");
-        printed = true;
         PrintWriter out = spec.commandLine().getOut();
         out.print(text);
         out.flush();

@@ -22,7 +22,6 @@ final class VolumeCommand extends ListingCommands.Listing {
                     "List the volumes that are beyond repair and their objects, and close those volumes to new data.",
             mixinStandardHelpOptions = true)
     int lost() throws AdminFailure {
-        admin.printsLines();
         try (AdminClient client = admin.client()) {
             String after = "";
             do {

@@ -105,12 +105,12 @@ final class AdminCommandTest extends AdminCommandFixture {
     }
 
     @Test
-    void changesPrintNothingOrAnEmptyDocument() {
+    void changesPrintNothing() {
         for (String verb : List.of("disable", "enable", "delete")) {
             assertThat(run("account", verb, "alice", "--json")).isZero();
             assertThat(run("key", verb, "AKIA")).isZero();
         }
-        assertThat(out.toString()).isEqualTo("{}\n".repeat(3));
+        assertThat(out.toString()).isEmpty();
         assertThat(err.toString()).isEmpty();
         assertThat(requests)
                 .containsExactly(

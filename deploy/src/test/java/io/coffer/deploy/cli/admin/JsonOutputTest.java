@@ -17,7 +17,7 @@ final class JsonOutputTest extends AdminCommandFixture {
 
     /** The server answers every call with an empty success, which lets the commands without a result succeed. */
     @Test
-    void everyCommandThatSucceedsPrintsExactlyOneDocument() {
+    void everyCommandThatSucceedsPrintsOneDocumentOrNothing() {
         int succeeded = 0;
         for (CommandSpec command : leaves(new AdminCommand().commandLine()).toList()) {
             String name = command.qualifiedName().substring("admin ".length());
@@ -39,22 +39,13 @@ final class JsonOutputTest extends AdminCommandFixture {
             out.getBuffer().setLength(0);
             if (run(words.toArray(String[]::new)) == 0) {
                 succeeded++;
-                assertThat(out.toString()).as(name).hasLineCount(1);
-                assertThat(JsonMapper.shared().readTree(out.toString()).isMissingNode())
+                assertThat(out.toString().lines())
                         .as(name)
-                        .isFalse();
+                        .hasSizeLessThan(2)
+                        .allSatisfy(JsonMapper.shared()::readTree);
             }
         }
         assertThat(succeeded).isGreaterThan(25);
-    }
-
-    @Test
-    void helpAndTextGetNoDocument() {
-        assertThat(run("key", "disable", "KEY")).isZero();
-        assertThat(out.toString()).isEmpty();
-
-        assertThat(run("key", "disable", "--json", "--help")).isZero();
-        assertThat(out.toString()).startsWith("Usage").doesNotContain("{}");
     }
 
     @Test
