@@ -34,6 +34,7 @@
     <maven.compiler.release>25</maven.compiler.release>
 
     <!-- Libraries that ship -->
+    <acme4j.version>4.0.0</acme4j.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <caffeine.version>3.2.3</caffeine.version>
     <errorprone-annotations.version>2.52.0</errorprone-annotations.version>
@@ -277,6 +278,11 @@
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
         <version>${caffeine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.shredzone.acme4j</groupId>
+        <artifactId>acme4j-client</artifactId>
+        <version>${acme4j.version}</version>
       </dependency>
       <dependency>
         <groupId>com.nimbusds</groupId>

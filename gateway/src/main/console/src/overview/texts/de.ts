@@ -45,6 +45,7 @@ export const de: typeof en = {
     BACKUP_FAILED: "Sicherung fehlgeschlagen",
     ORPHANS_HELD: "Verwaiste Chunks zurückgehalten",
     QUOTA_NEARLY_FULL: "Kontingent fast voll",
+    CERTIFICATE_ORDER_FAILED: "Zertifikatsbestellung fehlgeschlagen",
     CERTIFICATE_EXPIRING: "Zertifikat läuft bald ab",
     JOB_LATE: "Job im Verzug",
     JOB_FAILING: "Job schlägt fehl",

@@ -44,6 +44,7 @@ export const en = {
     BACKUP_FAILED: "Backup failed",
     ORPHANS_HELD: "Orphan chunks held",
     QUOTA_NEARLY_FULL: "Quota nearly full",
+    CERTIFICATE_ORDER_FAILED: "Certificate order failed",
     CERTIFICATE_EXPIRING: "Certificate expires soon",
     JOB_LATE: "Job late",
     JOB_FAILING: "Job failing",

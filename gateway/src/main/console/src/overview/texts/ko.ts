@@ -44,6 +44,7 @@ export const ko: typeof en = {
     BACKUP_FAILED: "백업 실패",
     ORPHANS_HELD: "고아 청크 보류 중",
     QUOTA_NEARLY_FULL: "할당량 거의 가득 참",
+    CERTIFICATE_ORDER_FAILED: "인증서 발급 실패",
     CERTIFICATE_EXPIRING: "인증서 곧 만료",
     JOB_LATE: "작업 지연",
     JOB_FAILING: "작업 실패",

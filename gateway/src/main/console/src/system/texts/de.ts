@@ -75,7 +75,11 @@ export const de: typeof en = {
   notPausable: "Er lässt sich nicht anhalten, weil Daten, Verfügbarkeit oder Zugriffskontrolle von ihm abhängen.",
 
   certificatesText:
-    "Knoten erneuern ihre Zertifikate selbst. Die von Endpunkten und eigenen Domains müssen Sie erneuern.",
+    "Knoten erneuern ihre Zertifikate selbst, und die Gateways erneuern die per ACME bestellten. Die übrigen müssen Sie erneuern.",
+  nextRenewal: "Nächste Erneuerung",
+  retryNow: "Jetzt wiederholen",
+  retryOrder: (name: string) => `Jetzt wiederholen: ${name}`,
+  retrying: (name: string) => `Die Bestellung für ${name} wird wiederholt.`,
   noCertificates: "Keine Zertifikate",
   noCertificatesText: "Zertifikate erscheinen hier, wenn TLS eingeschaltet ist oder eine eigene Domain eines erhält.",
   purpose: "Zweck",
@@ -85,11 +89,14 @@ export const de: typeof en = {
     DOMAIN: "Eigene Domain",
     NODE: "Knoten",
     AUTHORITY: "CA des Clusters",
+    ACME: "Per ACME bestellt",
   },
   validity: {
     VALID: "Gültig",
     EXPIRING: "Läuft bald ab",
     EXPIRED: "Abgelaufen",
+    PENDING: "Wird bestellt",
+    FAILING: "Fehlgeschlagen",
   },
 
   heldOrphans: "Zurückgehaltene verwaiste Chunks",

@@ -70,7 +70,11 @@ export const en = {
   resumed: (job: string) => `${job} continues.`,
   notPausable: "It cannot be paused, because data, availability or access control depend on it.",
 
-  certificatesText: "Nodes renew their own certificates. Those of endpoints and custom domains are yours to renew.",
+  certificatesText: "Nodes renew their own certificates, and the gateways renew those from ACME. You renew the others.",
+  nextRenewal: "Next renewal",
+  retryNow: "Retry now",
+  retryOrder: (name: string) => `Retry now: ${name}`,
+  retrying: (name: string) => `The order for ${name} is being retried.`,
   noCertificates: "No certificates",
   noCertificatesText: "Certificates appear here when TLS is enabled or a custom domain gets one.",
   purpose: "Purpose",
@@ -80,11 +84,14 @@ export const en = {
     DOMAIN: "Custom domain",
     NODE: "Node",
     AUTHORITY: "The cluster's authority",
+    ACME: "Ordered by ACME",
   },
   validity: {
     VALID: "Valid",
     EXPIRING: "Expires soon",
     EXPIRED: "Expired",
+    PENDING: "Being ordered",
+    FAILING: "Order failed",
   },
 
   heldOrphans: "Held orphan chunks",

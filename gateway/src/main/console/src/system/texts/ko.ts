@@ -71,7 +71,11 @@ export const ko: typeof en = {
   notPausable: "데이터, 가용성 또는 접근 제어가 이 작업에 의존하므로 일시 중지할 수 없습니다.",
 
   certificatesText:
-    "노드는 자신의 인증서를 스스로 갱신합니다. 엔드포인트와 사용자 도메인의 인증서는 직접 갱신해야 합니다.",
+    "노드는 자신의 인증서를 스스로 갱신하고 게이트웨이는 ACME 인증서를 갱신합니다. 나머지 인증서는 직접 갱신해야 합니다.",
+  nextRenewal: "다음 갱신",
+  retryNow: "지금 다시 시도",
+  retryOrder: (name: string) => `지금 다시 시도: ${name}`,
+  retrying: (name: string) => `${name} 발급을 다시 시도합니다.`,
   noCertificates: "인증서가 없습니다",
   noCertificatesText: "TLS를 켜거나 사용자 도메인에 인증서를 넣으면 여기에 표시됩니다.",
   purpose: "용도",
@@ -81,11 +85,14 @@ export const ko: typeof en = {
     DOMAIN: "사용자 도메인",
     NODE: "노드",
     AUTHORITY: "클러스터 인증 기관",
+    ACME: "ACME로 발급",
   },
   validity: {
     VALID: "유효",
     EXPIRING: "곧 만료",
     EXPIRED: "만료됨",
+    PENDING: "발급 중",
+    FAILING: "발급 실패",
   },
 
   heldOrphans: "보류된 고아 청크",

@@ -26,6 +26,7 @@ import io.coffer.gateway.api.s3.HttpsOnly;
 import io.coffer.gateway.api.s3.S3Service;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.SystemFiles;
+import io.coffer.gateway.api.web.AcmeChallenges;
 import io.coffer.gateway.api.web.CrossOrigin;
 import io.coffer.gateway.api.web.DeliveryHost;
 import io.coffer.gateway.api.web.LinksAtS3;
@@ -85,6 +86,7 @@ final class ApiLayer {
         s3 = s3();
         serving = serving();
         DeliveryHost delivery = delivery();
+        FrontEnd challenges = new AcmeChallenges(features.acme);
         HostRouter sites = sites(delivery);
         FrontEnd links = new LinksAtS3(access.hosts, delivery);
         MinioRequests minio = minio();
@@ -92,10 +94,10 @@ final class ApiLayer {
         FrontEnd keystone = new KeystoneService(ids, access.identities, access.audit, parts.clock());
         FrontEnd sessionS3 = new SessionS3(s3, access.browsers);
 
-        s3Address = firstOf(sites, links, minio::answerHealth, httpsOnly(minio::answerAdmin, iamAndSts))
+        s3Address = firstOf(challenges, sites, links, minio::answerHealth, httpsOnly(minio::answerAdmin, iamAndSts))
                 .before(s3);
-        sitesAddress = sites.withoutS3();
-        adminAddress = firstOf(iamAndSts, new ConsoleFiles("/console"), sessionS3, keystone)
+        sitesAddress = challenges.before(sites.withoutS3());
+        adminAddress = firstOf(challenges, iamAndSts, new ConsoleFiles("/console"), sessionS3, keystone)
                 .before(admin());
     }
 

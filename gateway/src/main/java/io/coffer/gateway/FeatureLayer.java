@@ -3,6 +3,7 @@ package io.coffer.gateway;
 import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.feature.accesslog.AccessLogs;
+import io.coffer.gateway.feature.acme.Acme;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.branding.StoredBranding;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
@@ -32,6 +33,7 @@ final class FeatureLayer {
     final KeyRewraps rewraps;
     final AccessLogs accessLogs;
     final Domains domains;
+    final Acme acme;
     final Inspection inspection;
     final RateLimits rateLimits;
     final RateShares rateShares;
@@ -73,6 +75,13 @@ final class FeatureLayer {
                 clock,
                 parts.random()));
         domains = new Domains(metadata, parts.sealer().sealer(), access.hosts, clock);
+        acme = new Acme(new Acme.Parts(
+                metadata,
+                store.maps,
+                parts.sealer().sealer(),
+                domains,
+                parts.outbound().configured(),
+                clock));
         inspection = Inspection.of(parts.local(), parts.sealer().sealer());
         rateLimits = new RateLimits(metadata);
         rateShares = new RateShares(rateLimits, inspection.peers(), Ticker.SYSTEM);

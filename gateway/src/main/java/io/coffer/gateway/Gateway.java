@@ -33,6 +33,7 @@ import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.accesslog.AccessLogs;
+import io.coffer.gateway.feature.acme.Acme;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.delivery.PurgeOrders;
 import io.coffer.gateway.feature.delivery.cache.CacheSettings;
@@ -146,6 +147,7 @@ public final class Gateway implements Measured {
                         store.rootKeys,
                         access.shares,
                         features.accessLogs,
+                        features.acme,
                         features.rateShares,
                         features.cache,
                         features.health,
@@ -187,6 +189,10 @@ public final class Gateway implements Measured {
     /** Returns the custom domains of sites. They are served after {@link #startJobs}. */
     public DomainWatch domains() {
         return features.domains.watch();
+    }
+
+    public Acme acme() {
+        return features.acme;
     }
 
     /** The authorities whose certificates clients may log in with; none if that is not offered. */

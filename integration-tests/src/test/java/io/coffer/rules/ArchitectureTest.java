@@ -60,7 +60,9 @@ final class ArchitectureTest {
             "console uses s3", // It passes the requests of sessions to the same pipeline.
             "admin uses web", // It sends downloads as a delivery host does.
             "alert uses health", // It announces the alarms.
-            "health uses domain", // Alarms draw on other features.
+            "acme uses domain", // It orders certificates for custom domains.
+            "health uses acme", // Alarms draw on other features.
+            "health uses domain",
             "health uses durability",
             "health uses history",
             "website uses delivery");
@@ -78,6 +80,7 @@ final class ArchitectureTest {
             Map.entry("Bouncy Castle", Set.of("org.bouncycastle..")),
             Map.entry("OpenTelemetry", Set.of("io.opentelemetry..")),
             Map.entry("Nimbus JOSE", Set.of("com.nimbusds..")),
+            Map.entry("acme4j", Set.of("org.shredzone.acme4j..")),
             Map.entry("UnboundID", Set.of("com.unboundid..")),
             Map.entry("Jakarta Mail", Set.of("jakarta.mail..", "org.eclipse.angus..")),
             Map.entry("Zstandard", Set.of("com.github.luben.zstd..")),
@@ -245,6 +248,8 @@ final class ArchitectureTest {
         check(noClasses()
                 .that()
                 .doNotBelongToAnyOf(PooledClient.class)
+                .and()
+                .haveNameNotMatching(".*\\.AcmeSession\\$Response") // It only names the version of HTTP.
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(HttpClient.class));

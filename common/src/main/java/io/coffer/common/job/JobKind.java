@@ -9,6 +9,8 @@ public enum JobKind {
     ACCESS_LOG_DELIVERY(
             Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Sends the lines of access logs to their target buckets."),
     ACCESS_LOG_SWEEP(Ownership.SHARE, Pause.ALLOWED, "", "Completes the log objects that a failed gateway has begun."),
+    ACME_ORDERS(Ownership.LEASE, Pause.REFUSED, "", "Orders and renews certificates by ACME."),
+    ACME_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Loads the certificates that were ordered by ACME."),
     ALARM_DELIVERY(Ownership.LEASE, Pause.REFUSED, "", "Announces alarms by e-mail and webhook."),
     ALARMS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks the cluster for alarms, which the metrics then show."),
     BACKUP(Ownership.LEASE, Pause.REFUSED, "bytes", "Writes ordered and scheduled backups of the metadata."),

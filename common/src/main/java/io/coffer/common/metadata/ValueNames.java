@@ -17,6 +17,8 @@ public final class ValueNames {
     public static final String KEY_REWRAPS = listed("key-rewraps");
     public static final String DOMAINS = listed("domains");
     public static final String DOMAIN_CERTIFICATE = listed("domain-certificate/");
+    public static final String ACME = listed("acme");
+    public static final String ACME_CERTIFICATE = listed("acme-certificate/");
     public static final String DELIVERY_PURGES = listed("delivery-purges");
     public static final String HELD_ORPHANS = listed("held-orphans");
     public static final String LOST_VOLUMES = listed("lost-volumes");

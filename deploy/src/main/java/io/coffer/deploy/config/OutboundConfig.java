@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * The networks that outbound connections may reach.
  *
- * @param forbidden addresses and ranges that are never contacted for identity providers, directories, alarms or the audit log. See
+ * @param forbidden addresses and ranges that are never contacted for identity providers, directories, alarms, ACME or the audit log. See
  *     docs/deploy/configure.md#forbidden-networks
  * @param allowedForTenants loopback and private addresses and ranges in which tenants may have their identity providers
  */

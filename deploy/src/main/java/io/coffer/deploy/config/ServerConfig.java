@@ -17,6 +17,7 @@ import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.SwitchKeys;
 import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.feature.acme.AcmeSettings;
 import io.coffer.metaserver.background.BackupRetention;
 import io.coffer.metaserver.background.LifecyclePace;
 import io.coffer.metaserver.consensus.RaftSettings;
@@ -279,9 +280,9 @@ public record ServerConfig(
      * @param key a PEM file with the certificate's private key
      * @param directory a directory of further certificates, each of which is presented for the host names in it
      */
-    public record Tls(boolean enabled, String certificate, String key, String directory) {
+    public record Tls(boolean enabled, String certificate, String key, String directory, AcmeSettings acme) {
         public Tls() {
-            this(false, "", "", "");
+            this(false, "", "", "", new AcmeSettings());
         }
 
         public Tls {

@@ -8,6 +8,7 @@ import io.coffer.gateway.core.http.CertificateDirectory;
 import io.coffer.gateway.core.http.HostCertificate;
 import io.coffer.gateway.core.http.TlsIdentity;
 import io.coffer.gateway.core.http.TlsSource;
+import io.coffer.gateway.core.outbound.Trust;
 import java.io.File;
 import java.io.IOException;
 import java.time.Instant;
@@ -55,6 +56,19 @@ final class Certificates implements TlsSource {
         }
     }
 
+    /** Reads the authorities for the connection to the ACME directory, and refuses a DNS hook that cannot run. */
+    static Trust acmeTrust(ServerConfig.Tls tls) throws StartException {
+        File hook = new File(tls.acme().dnsHook());
+        if (!tls.acme().dnsHook().isEmpty() && !(hook.isFile() && hook.canExecute())) {
+            throw new StartException("can't use tls.acme.dns-hook: " + hook + " is not an executable file");
+        }
+        try {
+            return Trust.ofFile(tls.acme().caFile());
+        } catch (IOException e) {
+            throw new StartException("can't use tls.acme.ca-file: " + e.getMessage(), e);
+        }
+    }
+
     /** Links are followed when the file is read: who renews a certificate may have them point to another one. */
     static String belowRoot(String path) {
         return new File(path).getAbsoluteFile().toURI().normalize().getPath().substring(1);
@@ -88,7 +102,9 @@ final class Certificates implements TlsSource {
 
     /** A self-made certificate is not replaced when host names are added, because clients may trust this very one. */
     void warnOfMissingNames() throws IOException {
-        if (!tls.certificate().isEmpty() || !tls.directory().isEmpty()) {
+        if (!tls.certificate().isEmpty()
+                || !tls.directory().isEmpty()
+                || tls.acme().enabled()) {
             return;
         }
         TlsIdentity made = identity();

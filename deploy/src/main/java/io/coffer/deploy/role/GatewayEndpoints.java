@@ -8,16 +8,15 @@ import io.coffer.deploy.config.StartException;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.core.http.EventLoops;
 import io.coffer.gateway.core.http.ExchangeHandler;
-import io.coffer.gateway.core.http.HostCertificate;
 import io.coffer.gateway.core.http.HttpLimits;
 import io.coffer.gateway.core.http.HttpServer;
-import io.coffer.gateway.core.http.TlsIdentity;
 import io.coffer.gateway.core.http.TlsSource;
+import io.coffer.gateway.feature.acme.Acme;
+import io.coffer.gateway.feature.acme.AcmeWatch;
 import io.coffer.gateway.feature.domain.DomainWatch;
 import io.coffer.gateway.feature.health.KnownCertificate;
 import java.io.IOException;
 import java.net.URI;
-import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -63,16 +62,22 @@ public final class GatewayEndpoints {
             Certificates.requireReadable(tls);
             files.warnOfMissingNames();
         }
+        Acme.Configured acme = gateway.acme()
+                .configure(
+                        tls.acme(), Certificates.acmeTrust(tls), parts.context().node());
+        Optional<DomainWatch> domains = Optional.of(gateway.domains());
         this.admin = Endpoints.listenAdmin(
                 parts.context(),
                 adminConfig.address(),
-                tls.enabled() ? Optional.of(files) : Optional.empty(),
+                tls.enabled()
+                        ? Optional.of(new PresentedCertificates(files, acme.watch(), Optional.empty(), List.of()))
+                        : Optional.empty(),
                 config.maxConnections(),
                 config.forwarded().before(gateway.admin()));
         this.s3 = listen(
                 "s3",
                 ofS3,
-                new WithDomains(files, gateway.domains(), gateway.clientAuthorities()),
+                new PresentedCertificates(files, acme.watch(), domains, gateway.clientAuthorities()),
                 gateway.s3(),
                 config,
                 parts);
@@ -83,18 +88,20 @@ public final class GatewayEndpoints {
                 : Optional.of(listen(
                         "sites",
                         ofSites,
-                        new WithDomains(files, gateway.domains(), List.of()),
+                        new PresentedCertificates(files, acme.watch(), domains, List.of()),
                         gateway.sites(),
                         config,
                         parts));
         Stream.concat(Stream.of(admin, s3), sites.stream())
                 .forEach(server -> gateway.certificates().include(() -> certificatesOf(server, gateway.domains())));
+        parts.context().resources().add(parts.context().scheduler().start(acme.jobs()));
     }
 
-    /** The certificates from files that a server presents now. Those of domains belong to the cluster, which lists them once. */
+    /** The certificates from files that a server presents now. Those of domains and from ACME belong to the cluster, which lists them once. */
     private static List<KnownCertificate> certificatesOf(HttpServer server, DomainWatch domains) {
         Map<String, Instant> expiries = new HashMap<>(server.hostCertificatesExpire());
         domains.certificates().forEach(domain -> expiries.remove(domain.label()));
+        expiries.keySet().removeIf(label -> label.startsWith(AcmeWatch.LABEL));
         server.certificateExpires().ifPresent(end -> expiries.put("default certificate", end));
         return expiries.entrySet().stream()
                 .map(one -> new KnownCertificate(KnownCertificate.Kind.TLS, one.getKey(), one.getValue()))
@@ -133,6 +140,7 @@ public final class GatewayEndpoints {
         if (hasHttps(config, tls)) {
             Certificates.requireReadable(tls);
         }
+        Certificates.acmeTrust(tls);
         Ports.requireFree(ports(config, "--s3", admin, "--admin"));
     }
 
@@ -169,30 +177,6 @@ public final class GatewayEndpoints {
                 InstantSource.system(),
                 parts.loops());
         return Endpoints.register(parts.context(), name, server);
-    }
-
-    /** The certificates of the configuration, and those of sites' own domains. */
-    private record WithDomains(Certificates files, DomainWatch domains, List<X509Certificate> clientAuthorities)
-            implements TlsSource {
-        @Override
-        public TlsIdentity identity() throws IOException {
-            return files.identity().askingFor(clientAuthorities);
-        }
-
-        @Override
-        public List<HostCertificate> others() throws IOException {
-            List<HostCertificate> all = new ArrayList<>(domains.certificates());
-            for (HostCertificate file : files.others()) {
-                all.add(new HostCertificate(
-                        file.label(), null, () -> file.source().identity().askingFor(clientAuthorities)));
-            }
-            return all;
-        }
-
-        @Override
-        public long revision() {
-            return domains.certificateChanges();
-        }
     }
 
     /** Where a client on this host reaches {@code s3.address}. */

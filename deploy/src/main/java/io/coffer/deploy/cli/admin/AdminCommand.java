@@ -62,7 +62,7 @@ public final class AdminCommand implements Callable<Integer> {
             KmsCommand.class,
             ListingCommands.Buckets.class,
             BrandingCommand.class,
-            ListingCommands.Certificates.class,
+            CertificateCommand.class,
             DomainCommand.class,
             ListingCommands.Regions.class,
             NodeCommand.Nodes.class,

@@ -130,14 +130,4 @@ final class ListingCommands {
             super("regions", List.of("name", "isDefault", "protection", "sites"));
         }
     }
-
-    @Command(
-            name = "certificate",
-            description = "Certificates of endpoints, domains and nodes, with their expiry.",
-            mixinStandardHelpOptions = true)
-    static final class Certificates extends Listing {
-        Certificates() {
-            super("certificates", List.of("kind", "name", "node", "expires", "state"));
-        }
-    }
 }

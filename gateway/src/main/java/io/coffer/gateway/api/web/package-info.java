@@ -1,4 +1,4 @@
-/** The front ends for visitors, which can only read: delivery hosts and websites. */
+/** The front ends for visitors, which can only read: delivery hosts, websites and the HTTP challenges of ACME. */
 @NullMarked
 package io.coffer.gateway.api.web;
 

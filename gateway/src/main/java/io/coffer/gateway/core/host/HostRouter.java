@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a request to a delivery host or a website by its host name alone. It is the first front end, so that no path, method or signature
+ * Sends a request to a delivery host or a website by its host name alone. It comes before all signed protocols, so that no path, method or signature
  * leads from such a host to another protocol. It leaves S3 hosts and unknown hosts to the next front end. Thread-safe.
  */
 public final class HostRouter implements FrontEnd {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses a certificate for the host name that a client asks for. It prefers a valid certificate, then an exact name to a wildcard,
- * then the latest expiry. Immutable.
+ * then the latest expiry. A self-signed default yields to a valid certificate that is meant for the name. Immutable.
  */
 final class CertificateSelector {
     private final Loaded first;
@@ -25,12 +25,23 @@ final class CertificateSelector {
     private final Instant now;
     private final Map<String, Loaded> byName = new HashMap<>();
 
+    /** The valid certificates that replace a self-signed default, which would win by its late expiry. */
+    private final Map<String, Loaded> insteadOfFirst = new HashMap<>();
+
     /**
      * A certificate that is ready for connections.
      *
      * @param names for which it is shown, in lower case, wildcards too
+     * @param dedicated whether it was given for one name alone
      */
-    record Loaded(TlsIdentity identity, SslContext context, List<String> names, Instant begins, Instant expires) {
+    record Loaded(
+            TlsIdentity identity,
+            SslContext context,
+            List<String> names,
+            boolean dedicated,
+            boolean selfSigned,
+            Instant begins,
+            Instant expires) {
         /** @param onlyFor null for all names in the certificate */
         static Loaded of(TlsIdentity identity, @Nullable String onlyFor) throws IOException {
             SslContext context = identity.serverContext();
@@ -39,6 +50,8 @@ final class CertificateSelector {
                     identity,
                     context,
                     onlyFor == null ? TlsIdentity.names(certificate) : List.of(onlyFor),
+                    onlyFor != null,
+                    SelfSignedCertificate.isOne(certificate),
                     certificate.getNotBefore().toInstant(),
                     certificate.getNotAfter().toInstant());
         }
@@ -57,6 +70,9 @@ final class CertificateSelector {
         first.names().forEach(name -> byName.put(name, first));
         for (Loaded other : this.others.values()) {
             other.names().forEach(name -> byName.merge(name, other, better));
+            if (first.selfSigned() && other.dedicated() && isValid(other)) {
+                insteadOfFirst.merge(other.names().getFirst(), other, better);
+            }
         }
     }
 
@@ -70,6 +86,13 @@ final class CertificateSelector {
         }
         String name =
                 host.substring(0, host.length() - (host.endsWith(".") ? 1 : 0)).toLowerCase(Locale.ROOT);
+        Loaded best = bestFor(name);
+        return best.equals(first)
+                ? insteadOfFirst.getOrDefault(name, insteadOfFirst.getOrDefault(TlsIdentity.wildcardFor(name), first))
+                : best;
+    }
+
+    private Loaded bestFor(String name) {
         Loaded exact = byName.get(name);
         Loaded wildcard = byName.get(TlsIdentity.wildcardFor(name));
         if (exact == null) {

@@ -4,13 +4,13 @@ import io.coffer.gateway.core.host.HostNames;
 import java.net.IDN;
 
 /** Reads the name of a domain as people type it. */
-final class DomainName {
+public final class DomainName {
     private static final int MAX_LENGTH = 253;
 
     private DomainName() {}
 
     /** The name as browsers send it: in lower case, and in ASCII. Addresses and names of one label are refused, since S3 is reached by those. */
-    static String of(String typed) throws DomainException {
+    public static String of(String typed) throws DomainException {
         String name = HostNames.normalize(typed);
         if (name.contains(":") || name.contains("/") || name.contains("*")) {
             throw invalid(typed, "write one host name, without scheme, port, path or wildcard");

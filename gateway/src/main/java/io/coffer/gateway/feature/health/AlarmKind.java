@@ -34,6 +34,7 @@ public enum AlarmKind {
     BACKUP_OVERDUE(Severity.WARNING),
     BACKUP_FAILED(Severity.WARNING),
     ORPHANS_HELD(Severity.WARNING),
+    CERTIFICATE_ORDER_FAILED(Severity.WARNING),
     CERTIFICATE_EXPIRING(Severity.WARNING),
     JOB_FAILING(Severity.WARNING),
     JOB_LATE(Severity.WARNING),

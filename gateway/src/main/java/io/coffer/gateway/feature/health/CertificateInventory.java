@@ -10,6 +10,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.acme.AcmeLedger;
 import io.coffer.gateway.feature.domain.Domain;
 import io.coffer.gateway.feature.domain.Domains;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -30,6 +31,7 @@ public final class CertificateInventory {
 
     private final MetadataService metadata;
     private final Domains domains;
+    private final AcmeLedger acme;
     private final Supplier<Optional<X509Certificate>> authority;
     private final List<Supplier<List<KnownCertificate>>> sources = new CopyOnWriteArrayList<>();
     private volatile @Nullable NodeId self;
@@ -38,6 +40,7 @@ public final class CertificateInventory {
             MetadataService metadata, Domains domains, Supplier<Optional<X509Certificate>> authority) {
         this.metadata = metadata;
         this.domains = domains;
+        this.acme = new AcmeLedger(metadata);
         this.authority = authority;
     }
 
@@ -89,6 +92,7 @@ public final class CertificateInventory {
                 .filter(Domain::hasCertificate)
                 .forEach(domain -> all.add(new KnownCertificate(
                         KnownCertificate.Kind.DOMAIN, domain.name(), "", domain.certificateEndMillis())));
+        acme.wanted().forEach(one -> all.add(new KnownCertificate(one)));
         authority
                 .get()
                 .ifPresent(certificate -> all.add(new KnownCertificate(

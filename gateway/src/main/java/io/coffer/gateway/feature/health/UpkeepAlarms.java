@@ -81,7 +81,12 @@ final class UpkeepAlarms {
             case DOMAIN -> "Give the domain a new certificate with 'coffer admin domain set-certificate'.";
             case NODE -> "Check the node's log and clock, because its automatic renewal has failed.";
             case AUTHORITY -> "Plan the move to a new cluster, because nodes cannot connect without a valid authority.";
+            case ACME -> "Remove the cause of the failed order, and retry it with 'coffer admin certificate renew'.";
         };
+        if (!certificate.lastError().isEmpty()) {
+            alarms.add(AlarmKind.CERTIFICATE_ORDER_FAILED.of(
+                    subject, Wording.sentence("the last order failed: " + certificate.lastError()), remedy));
+        }
         switch (certificate.stateAt(found.millis())) {
             case EXPIRED ->
                 alarms.add(
@@ -89,7 +94,7 @@ final class UpkeepAlarms {
             case EXPIRING ->
                 alarms.add(
                         AlarmKind.CERTIFICATE_EXPIRING.of(subject, "The certificate expires on " + day + ".", remedy));
-            case VALID -> {}
+            case VALID, PENDING, FAILING -> {}
         }
     }
 

@@ -242,6 +242,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FOR       GET health
             FOR       GET history
             FOR       GET certificates
+            F         POST certificates/renew {'name':'s3.example.org'}
             FOR       GET alarm-destinations
             FO        POST alarm-destinations/test
             FOR       POST trace

@@ -304,7 +304,7 @@ final class AlarmsTest extends AdminFixture {
         expect(AlarmKind.CERTIFICATE_EXPIRED);
         assertThat(ok("GET", "/v1/certificates", "").get("items").toString())
                 .isEqualTo(
-                        "[{\"kind\":\"TLS\",\"name\":\"s3.example.com\",\"node\":\"gateway\",\"expires\":\"%s\",\"state\":\"EXPIRED\"}]",
+                        "[{\"kind\":\"TLS\",\"name\":\"s3.example.com\",\"node\":\"gateway\",\"expires\":\"%s\",\"state\":\"EXPIRED\",\"nextRenewal\":\"\",\"lastError\":\"\"}]",
                         end);
     }
 

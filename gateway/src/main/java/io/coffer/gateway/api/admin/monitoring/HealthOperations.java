@@ -4,12 +4,15 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.acme.AcmeLedger;
+import io.coffer.gateway.feature.acme.AcmeSettings;
 import io.coffer.gateway.feature.health.Capacity;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.health.Findings;
@@ -90,8 +93,16 @@ final class HealthOperations {
             @Meaning("The node that has it; empty if it belongs to the whole store.")
             String node,
 
+            @Meaning("Empty until the first certificate from ACME has arrived.")
             String expires,
-            KnownCertificate.State state) {}
+
+            KnownCertificate.State state,
+
+            @Meaning("The time of the next order or retry; empty unless it comes from ACME.")
+            String nextRenewal,
+
+            @Meaning("The cause of the last failed order; empty after a success.")
+            String lastError) {}
 
     HealthReport show(AdminRequest request) throws RefusedException {
         ClusterHealth.Checked checked = parts.health().check();
@@ -110,7 +121,27 @@ final class HealthOperations {
         long now = parts.clock().millis();
         return Page.all(parts.health().certificates().all(map).stream()
                 .map(one -> new ListedCertificate(
-                        one.kind(), one.name(), one.node(), Times.text(one.expiresMillis()), one.stateAt(now)))
+                        one.kind(),
+                        one.name(),
+                        one.node(),
+                        Times.textOrNever(one.expiresMillis()),
+                        one.stateAt(now),
+                        one.acme() == null
+                                ? ""
+                                : Times.text(Math.max(now, one.acme().nextMillis())),
+                        one.lastError()))
                 .toList());
+    }
+
+    void renewCertificate(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        String name;
+        try {
+            name = AcmeSettings.name(request.required("name"));
+        } catch (IllegalArgumentException e) {
+            throw AdminException.invalid(String.valueOf(e.getMessage()));
+        }
+        if (!new AcmeLedger(parts.metadata()).renew(name, parts.clock().millis())) {
+            throw new AdminException(404, "NoSuchCertificate", "no certificate for " + name + " is ordered by ACME");
+        }
     }
 }

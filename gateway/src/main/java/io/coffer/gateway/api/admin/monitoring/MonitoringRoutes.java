@@ -58,6 +58,13 @@ public final class MonitoringRoutes {
                                 "Lists the known certificates by their expiry.")
                         .lists(HealthOperations.ListedCertificate.class, health::certificates),
                 route(
+                                "RenewCertificate",
+                                "POST certificates/renew",
+                                FULL,
+                                "Makes a certificate from ACME due now, and ends the waiting time after a failed order.")
+                        .body(Field.name("name", "Its host name or wildcard.").needed())
+                        .does(health::renewCertificate),
+                route(
                                 "GetBranding",
                                 "GET branding",
                                 UNSIGNED,

@@ -1,0 +1,25 @@
+package io.coffer.deploy.cli.admin;
+
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code coffer admin certificate}. */
+@Command(
+        name = "certificate",
+        description = "Certificates of endpoints, domains and nodes, with their expiry and renewal.",
+        mixinStandardHelpOptions = true)
+final class CertificateCommand extends ListingCommands.Listing {
+    CertificateCommand() {
+        super("certificates", List.of("kind", "name", "node", "expires", "state", "nextRenewal", "lastError"));
+    }
+
+    @Command(
+            name = "renew",
+            description = "Order a certificate by ACME now, or retry a failed order without waiting.",
+            mixinStandardHelpOptions = true)
+    int renew(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
+        return send("POST", Map.of("name", name), "certificates", "renew");
+    }
+}

@@ -1,0 +1,53 @@
+package io.coffer.deploy.role;
+
+import io.coffer.gateway.core.http.HostCertificate;
+import io.coffer.gateway.core.http.TlsIdentity;
+import io.coffer.gateway.core.http.TlsSource;
+import io.coffer.gateway.feature.acme.AcmeWatch;
+import io.coffer.gateway.feature.domain.DomainWatch;
+import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * All certificates of one server: those from files, those from ACME, and those of custom domains.
+ *
+ * @param domains empty for a server that serves no sites
+ * @param clientAuthorities for the store's own names; visitors of custom domains are never asked for a certificate
+ */
+record PresentedCertificates(
+        Certificates files, AcmeWatch acme, Optional<DomainWatch> domains, List<X509Certificate> clientAuthorities)
+        implements TlsSource {
+    @Override
+    public TlsIdentity identity() throws IOException {
+        return files.identity().askingFor(clientAuthorities);
+    }
+
+    @Override
+    public List<HostCertificate> others() throws IOException {
+        List<HostCertificate> all = new ArrayList<>();
+        domains.ifPresent(watch -> {
+            all.addAll(watch.certificates());
+            all.addAll(acme.ofDomains());
+        });
+        acme.ofNames().forEach(one -> all.add(isOfDomain(one) ? one : asking(one)));
+        files.others().forEach(one -> all.add(asking(one)));
+        return all;
+    }
+
+    private boolean isOfDomain(HostCertificate certificate) {
+        return domains.isPresent() && domains.get().hosts().containsKey(certificate.onlyFor());
+    }
+
+    private HostCertificate asking(HostCertificate own) {
+        return new HostCertificate(
+                own.label(), own.onlyFor(), () -> own.source().identity().askingFor(clientAuthorities));
+    }
+
+    @Override
+    public long revision() {
+        return acme.changes() + (domains.isPresent() ? domains.get().certificateChanges() : 0);
+    }
+}

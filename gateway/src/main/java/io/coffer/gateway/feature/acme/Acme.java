@@ -1,0 +1,99 @@
+package io.coffer.gateway.feature.acme;
+
+import io.coffer.common.id.NodeId;
+import io.coffer.common.job.Job;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
+import io.coffer.common.seal.Sealer;
+import io.coffer.gateway.core.cache.Recent;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.outbound.OutboundGuard;
+import io.coffer.gateway.core.outbound.Trust;
+import io.coffer.gateway.core.outbound.WebClient;
+import io.coffer.gateway.feature.acme.AcmeCertificate.PendingOrder;
+import io.coffer.gateway.feature.domain.Domains;
+import io.coffer.gateway.store.metadata.ClusterMapCache;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Wires ACME for one gateway, and looks up the answers to HTTP challenges, which needs no settings. Thread-safe. */
+public final class Acme implements Measured {
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
+
+    /** A chain has a few kilobytes, and must fit into a named value. */
+    private static final int MAX_ANSWER_BYTES = 128 << 10;
+
+    private final MetricSet metrics = new MetricSet();
+    private final OrderStep.Counters counters = new OrderStep.Counters(
+            metrics.counter("coffer.acme.orders", "Orders that this gateway has placed with the ACME authority"),
+            metrics.counter("coffer.acme.certificates", "Certificates that this gateway has received by ACME"),
+            metrics.counter("coffer.acme.failures", "Failed attempts of this gateway to get a certificate by ACME"));
+    private final LongAdder answered =
+            metrics.counter("coffer.acme.challenges", "Requests for HTTP challenges that this gateway has answered");
+
+    private final Parts parts;
+    private final AcmeLedger ledger;
+    private final AcmeSecrets secrets;
+    private final Recent<String, AcmeState> recent;
+
+    public record Parts(
+            MetadataService metadata,
+            ClusterMapCache maps,
+            Sealer sealer,
+            Domains domains,
+            OutboundGuard guard,
+            InstantSource clock) {}
+
+    /** @param jobs to be started when the listeners are open, because the authority may call them */
+    public record Configured(AcmeWatch watch, List<Job> jobs) {}
+
+    public Acme(Parts parts) {
+        this.parts = parts;
+        this.ledger = new AcmeLedger(parts.metadata());
+        this.secrets = new AcmeSecrets(parts.metadata(), parts.sealer());
+        this.recent = new Recent<>(parts.clock());
+    }
+
+    /** Loads the stored certificates. It does not call the authority. */
+    public Configured configure(AcmeSettings settings, Trust trust, NodeId self) {
+        AcmeWatch watch = new AcmeWatch(settings, ledger, secrets);
+        Job orders = orders(settings, trust, self).job();
+        return new Configured(watch, settings.enabled() ? List.of(orders, watch.loadAndFollow()) : List.of(orders));
+    }
+
+    AcmeOrders orders(AcmeSettings settings, Trust trust, NodeId self) {
+        return new AcmeOrders(
+                parts,
+                new OrderStep.Parts(
+                        self.toString(),
+                        settings,
+                        ledger,
+                        secrets,
+                        new WebClient(parts.guard(), trust, CALL_TIMEOUT, MAX_ANSWER_BYTES),
+                        new DnsHook(settings.dnsHook(), settings.dnsHookTimeout()),
+                        parts.clock(),
+                        counters));
+    }
+
+    /** The answer to an open HTTP challenge. Any number of calls costs one read of the metadata a second. */
+    public Optional<String> answerTo(String token) throws RequestException {
+        for (AcmeCertificate one : recent.get(ValueNames.ACME, ledger::read).certificates()) {
+            PendingOrder order = one.order();
+            if (order != null && !order.dns() && order.answer().startsWith(token + ".")) {
+                answered.increment();
+                return Optional.of(order.answer());
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return metrics;
+    }
+}

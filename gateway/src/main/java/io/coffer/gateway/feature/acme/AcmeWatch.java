@@ -1,0 +1,101 @@
+package io.coffer.gateway.feature.acme;
+
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.HostCertificate;
+import io.coffer.gateway.core.http.TlsIdentity;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The ordered certificates that this gateway presents. They stay in effect while the metadata are unavailable. Thread-safe; one thread loads. */
+public final class AcmeWatch {
+    /** The start of the labels of these certificates in logs and metrics. */
+    public static final String LABEL = "acme ";
+
+    private static final Logger LOG = LoggerFactory.getLogger(AcmeWatch.class);
+
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private final AcmeSettings settings;
+    private final AcmeLedger ledger;
+    private final AcmeSecrets secrets;
+    private final AtomicLong changes = new AtomicLong();
+
+    private volatile Map<String, Opened> opened = Map.of();
+
+    private record Opened(long revision, TlsIdentity identity) {}
+
+    AcmeWatch(AcmeSettings settings, AcmeLedger ledger, AcmeSecrets secrets) {
+        this.settings = settings;
+        this.ledger = ledger;
+        this.secrets = secrets;
+    }
+
+    /** The certificates of the configured names. */
+    public List<HostCertificate> ofNames() {
+        return certificates(true);
+    }
+
+    /** The certificates of custom domains. */
+    public List<HostCertificate> ofDomains() {
+        return certificates(false);
+    }
+
+    private List<HostCertificate> certificates(boolean configured) {
+        return opened.entrySet().stream()
+                .filter(entry -> settings.names().contains(entry.getKey()) == configured)
+                .map(entry -> new HostCertificate(LABEL + entry.getKey(), entry.getKey(), entry.getValue().identity))
+                .toList();
+    }
+
+    /** Rises whenever the certificates have changed. */
+    public long changes() {
+        return changes.get();
+    }
+
+    /** Loads the certificates now, so that the first handshake has them, and returns the job that follows their changes. */
+    Job loadAndFollow() {
+        try {
+            load();
+        } catch (RequestException | GeneralSecurityException | IllegalStateException e) {
+            LOG.warn("the certificates from ACME cannot be loaded yet: {}", e.getMessage());
+        }
+        return Job.every(JobKind.ACME_WATCH, INTERVAL, this::load).abandonedAfter(Duration.ZERO);
+    }
+
+    /** A configured name is served even if the orderer has retired it, because the orderer may have older settings. */
+    void load() throws RequestException, GeneralSecurityException {
+        Map<String, Opened> found = new HashMap<>();
+        GeneralSecurityException failure = null;
+        for (AcmeCertificate one : ledger.read().certificates()) {
+            if (one.revision() == 0 || (one.retired() && !settings.names().contains(one.name()))) {
+                continue;
+            }
+            Opened known = opened.get(one.name());
+            try {
+                if (known == null || known.revision != one.revision()) {
+                    known = new Opened(one.revision(), secrets.certificate(one.name()));
+                }
+            } catch (GeneralSecurityException e) {
+                failure = new GeneralSecurityException("the certificate of " + one.name() + " cannot be unsealed", e);
+            }
+            if (known != null) {
+                found.put(one.name(), known);
+            }
+        }
+        if (!found.equals(opened)) {
+            opened = Map.copyOf(found);
+            changes.incrementAndGet();
+        }
+        if (failure != null) {
+            throw failure;
+        }
+    }
+}
