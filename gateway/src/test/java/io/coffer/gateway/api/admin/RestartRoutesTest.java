@@ -4,15 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.bucket.ProtectionCommand;
+import io.coffer.common.metadata.cluster.ClusterCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -143,6 +148,27 @@ final class RestartRoutesTest extends AdminFixture {
                 .startsWith("NEVER", "volumes of ec-2+1 have too few members elsewhere for their write quorum");
         stop("d3");
         assertThat(ask("host=h1")).containsExactly("WAIT", "volumes need d3, which is down");
+    }
+
+    @Test
+    void theReasonsTellWhetherRequestsWouldFail() {
+        hosts(3);
+        scheme = "ec-2+1";
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.OWN.newest()));
+        ProtectionScheme copies = ProtectionScheme.parse("replica-2");
+        group.tell(new ProtectionCommand.CreatePolicy(
+                new ProtectionPolicy("coded", ProtectionScheme.parse(scheme), copies, 1000, null)));
+        assertThat(ask("host=h1").getLast()).startsWith("no volume of ec-2+1 would take writes");
+        group.given()
+                .volume(new Volume(new VolumeId(2), 1, "replica-2", copies, Volume.State.OPEN, members.subList(1, 3)));
+        assertThat(ask("host=h1").getLast()).startsWith("requests would still succeed");
+    }
+
+    @Test
+    void theOnlyGatewayCannotBeSpared() {
+        hosts(3);
+        nodes.removeIf(node -> List.of("g2", "g3").contains(node.name()));
+        assertThat(ask("host=h1")).containsExactly("NEVER", "no gateway would be left for clients");
     }
 
     @Test

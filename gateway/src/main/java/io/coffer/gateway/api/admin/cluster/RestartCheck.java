@@ -23,6 +23,8 @@ import java.util.stream.Stream;
  * from the layout of the cluster, so waiting does not help. Other nodes in maintenance count as down, because they may stop at any moment.
  */
 final class RestartCheck {
+    private static final String NO_GATEWAY = "no gateway would be left for clients";
+
     /** The answer to the question whether nodes may be restarted. */
     enum Verdict {
         NOW,
@@ -81,6 +83,10 @@ final class RestartCheck {
             return new Result(harms.isEmpty() ? Verdict.NOW : Verdict.WAIT, harms);
         }
         shortages.addAll(harms);
+        if (harms.isEmpty() && !shortages.contains(NO_GATEWAY)) {
+            shortages.add(
+                    "requests would still succeed, because new objects go to other volumes or to temporary copies");
+        }
         return new Result(Verdict.NEVER, List.copyOf(shortages));
     }
 
@@ -157,7 +163,7 @@ final class RestartCheck {
                 .map(Node::id)
                 .toList();
         if (others.isEmpty()) {
-            shortages.add("no gateway would be left for clients");
+            shortages.add(NO_GATEWAY);
         } else if (others.stream().allMatch(this::isAway)) {
             others.forEach(id -> obstacles.add("clients need " + describe(id)));
         }
