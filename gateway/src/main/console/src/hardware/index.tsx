@@ -7,6 +7,7 @@ import { useSession } from "../session/useSession";
 import { useDialog } from "../ui/Dialog";
 import { Loaded } from "../ui/Loaded";
 import { Page } from "../ui/Page";
+import { AddHost } from "./AddHost";
 import { AddNode } from "./AddNode";
 import { Attention } from "./Attention";
 import { AddDisk } from "./diskDialogs";
@@ -44,9 +45,14 @@ export default function Hardware() {
         </Button>
       )}
       {!single && may("CreateJoinToken") && (
-        <Button leftSection={<Plus />} onClick={() => open((close) => <AddNode nodes={nodes} onClose={close} />)}>
-          {t.addNode}
-        </Button>
+        <>
+          <Button variant="default" onClick={() => open((close) => <AddNode nodes={nodes} onClose={close} />)}>
+            {t.addNode}
+          </Button>
+          <Button leftSection={<Plus />} onClick={() => open((close) => <AddHost onClose={close} />)}>
+            {t.addHost}
+          </Button>
+        </>
       )}
     </>
   );

@@ -273,6 +273,13 @@ export const de: typeof en = {
   removeGatewayText:
     "Nehmen Sie ihn zuerst aus dem Load Balancer. Liefert er diese Konsole aus, machen Sie an einem anderen Gateway weiter.",
 
+  addHost: "Host hinzufügen",
+  addHostText:
+    "Eine Zeile prüft einen Host und fügt ihn mit seinen Platten hinzu. Eine Stunde lang lässt sie beliebig viele Hosts ein und gibt vollen Zugriff auf den Cluster. Halten Sie sie geheim.",
+  createJoinLine: "Beitrittszeile anlegen",
+  joinLine: "Beitrittszeile",
+  joinLineStep: (expires) =>
+    `Installieren Sie das Paket auf jedem neuen Host und führen Sie dort diese Zeile als root aus. Sie wird nur jetzt gezeigt und gilt bis ${expires}.`,
   addNode: "Knoten hinzufügen",
   nameTaken: "Ein anderer Knoten hat diesen Namen.",
   locationHint: "Standort, Rack und Host. Knoten auf derselben Hardware brauchen denselben Ort.",

@@ -260,6 +260,13 @@ export const en = {
     "The node holds no data, so none are lost. Its process exits, and its host can return only as a new node. This cannot be undone.",
   removeGatewayText: "Take it out of the load balancer first. If it serves this console, continue at another gateway.",
 
+  addHost: "Add a host",
+  addHostText:
+    "One line checks a host and adds it with its disks. For an hour it admits any number of hosts and gives full access to the cluster, so keep it secret.",
+  createJoinLine: "Create a join line",
+  joinLine: "Join line",
+  joinLineStep: (expires: string) =>
+    `Install the package on each new host, and run this line there as root. It is shown only now, and is valid until ${expires}.`,
   addNode: "Add a node",
   nameTaken: "Another node has this name.",
   locationHint: "Site, rack and host. Nodes that share hardware need the same location.",

@@ -141,6 +141,11 @@ public final class HostNetwork implements Hosts {
         in(namespace(host), "iptables", "-A", "INPUT", "-i", cable(host), "-j", "DROP");
     }
 
+    /** A firewall drops the packets for one port of the host. */
+    public void closePort(int host, int port) throws IOException {
+        in(namespace(host), "iptables", "-A", "INPUT", "-p", "tcp", "--dport", Integer.toString(port), "-j", "DROP");
+    }
+
     /** The host isn't heard any more, but hears. */
     public void mute(int host) throws IOException {
         in(namespace(host), "iptables", "-A", "OUTPUT", "-o", cable(host), "-j", "DROP");

@@ -8,6 +8,7 @@ import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import io.coffer.common.rpc.JoinLine;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.ClusterProcesses;
 import io.coffer.it.KnownObjects;
@@ -272,6 +273,18 @@ class ProxiedClusterIT {
         console.assertAccessible();
         console.button("Close").click();
 
+        withdraw(console, store, id);
+
+        console.button("Add a host").click();
+        console.button("Create a join line").click();
+        JoinLine line =
+                JoinLine.parse(console.find(AriaRole.FIGURE, "Join line").innerText());
+        console.assertAccessible();
+        console.button("Close").click();
+        withdraw(console, store, line.token().id());
+    }
+
+    private static void withdraw(Console console, Store store, String id) {
         console.choose(id, "Withdraw");
         console.button("Withdraw").click();
         assertThat(console.text("No token is pending")).isVisible();

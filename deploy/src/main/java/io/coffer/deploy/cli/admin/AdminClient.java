@@ -32,7 +32,9 @@ import tools.jackson.databind.node.ArrayNode;
 
 /** Signed calls to the admin interface. Used by one command. */
 public final class AdminClient implements AutoCloseable {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    /** It includes the TLS handshake, which takes a new JVM seconds on a busy host. */
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
+
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** Any will do; the interface takes every region. */

@@ -105,7 +105,8 @@ final class DiskFormatter {
         if (action != DiskSurvey.Action.MOUNT) {
             format(device, uuid, action == DiskSurvey.Action.WIPE);
         }
-        Files.createDirectories(directory);
+        HostFiles.createDirectory(machine.path(MOUNTS));
+        HostFiles.createDirectory(directory);
         if (fstab().stream().noneMatch(entry -> entry.source.equals("UUID=" + uuid))) {
             String before = machine.read(FSTAB);
             Files.writeString(

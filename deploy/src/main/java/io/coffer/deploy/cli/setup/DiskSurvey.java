@@ -234,7 +234,10 @@ final class DiskSurvey {
         Optional<String> use = use(device);
         if (use.isPresent()) {
             List<String> mounts = device.allMountPoints();
-            if (mounts.isEmpty() || isSystem(device) || device.readOnly()) {
+            if (mounts.isEmpty()
+                    || isSystem(device)
+                    || device.readOnly()
+                    || !Files.isDirectory(Path.of(mounts.getFirst()))) {
                 return use.get();
             }
             return use.get()

@@ -228,13 +228,18 @@ final class HostFiles {
         write(authority(), pem, "rw-r--r--");
     }
 
-    /** The file appears whole and with its permissions, whatever the umask. */
-    private static void write(Path file, String text, String permissions) throws IOException {
-        Path directory = file.resolveSibling(".").normalize();
+    /** Creates a directory that the service's user can enter, whatever the umask. */
+    static void createDirectory(Path directory) throws IOException {
         if (Files.notExists(directory)) {
             Files.setPosixFilePermissions(
                     Files.createDirectories(directory), PosixFilePermissions.fromString("rwxr-xr-x"));
         }
+    }
+
+    /** The file appears whole and with its permissions, whatever the umask. */
+    private static void write(Path file, String text, String permissions) throws IOException {
+        Path directory = file.resolveSibling(".").normalize();
+        createDirectory(directory);
         Path draft = Files.createTempFile(directory, ".setup", "");
         try {
             Files.writeString(draft, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);

@@ -1,8 +1,10 @@
 package io.coffer.deploy.cli.setup;
 
 import io.coffer.common.time.WallClock;
+import java.io.BufferedInputStream;
 import java.io.Console;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -72,7 +74,13 @@ record Machine(
     /** The content of a small file of the system; empty if it does not exist. */
     String read(String absolute) throws IOException {
         Path file = path(absolute);
-        return Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
+        if (Files.notExists(file)) {
+            return "";
+        }
+        // A number in /proc/sys ends after the first read, which Files.readAllBytes makes for a single byte.
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     String hostName() throws IOException {

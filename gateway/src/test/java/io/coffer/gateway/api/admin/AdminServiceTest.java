@@ -272,7 +272,7 @@ final class AdminServiceTest extends AdminFixture {
         authority = Optional.of(issuer);
         JsonNode made = ok("POST", "/v1/tokens", "{\"role\":\"dataserver\",\"ttl\":\"2h\"}");
 
-        assertThat(made.propertyNames()).containsExactly("token", "id", "role", "expires");
+        assertThat(made.propertyNames()).containsExactly("token", "id", "role", "expires", "joinLine");
         Invitation invitation = Invitation.parse(made.get("token").asString());
         String id = made.get("id").asString();
         assertThat(id).isEqualTo(invitation.id());
