@@ -1,5 +1,5 @@
 /**
- * The file system interface, which tests replace to inject faults, with its real implementation and the buffer pools.
+ * The file system interface, which tests replace to inject faults, with its real implementation, the buffer pools and calls of other programs.
  *
  * <p>May use: java.nio.file.
  */

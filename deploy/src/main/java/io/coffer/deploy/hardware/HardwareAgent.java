@@ -4,6 +4,7 @@ import io.coffer.common.hardware.Drive;
 import io.coffer.common.hardware.DriveHealth;
 import io.coffer.common.hardware.HardwareReport;
 import io.coffer.common.hardware.Sensor;
+import io.coffer.common.io.Tool;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Scheduler;

@@ -2,6 +2,7 @@ package io.coffer.deploy.hardware;
 
 import io.coffer.common.hardware.Condition;
 import io.coffer.common.hardware.Sensor;
+import io.coffer.common.io.Tool;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

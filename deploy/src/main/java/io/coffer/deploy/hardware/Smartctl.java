@@ -2,6 +2,7 @@ package io.coffer.deploy.hardware;
 
 import io.coffer.common.hardware.Drive;
 import io.coffer.common.hardware.DriveHealth;
+import io.coffer.common.io.Tool;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
 import java.io.IOException;

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.coffer.common.hardware.HardwareReport;
 import io.coffer.common.hardware.Sensor;
+import io.coffer.common.io.Tool;
 import io.coffer.deploy.config.HardwareConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -11,6 +11,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.hardware.Condition;
 import io.coffer.common.hardware.DriveHealth;
+import io.coffer.common.io.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

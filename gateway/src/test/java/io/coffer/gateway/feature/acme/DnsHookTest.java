@@ -32,6 +32,18 @@ final class DnsHookTest {
     }
 
     @Test
+    void aChildThatKeepsTheOutputOpenDoesNotHideTheResult() throws IOException {
+        Path pid = directory.resolve("pid");
+        String script = "sleep 600 >/dev/null & echo $! > '" + pid + "'; echo refused >&2; exit 3";
+        try {
+            assertThatThrownBy(() -> publish(script, Duration.ofMinutes(1)))
+                    .hasMessage("the DNS hook has failed with status 3: refused");
+        } finally {
+            ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).ifPresent(ProcessHandle::destroy);
+        }
+    }
+
+    @Test
     void aHangingProgramIsGivenUp() {
         assertThatThrownBy(() -> publish("exec sleep 600", Duration.ofMillis(200)))
                 .hasMessageContaining("dns-hook-timeout");
