@@ -117,9 +117,9 @@ public final class Destination implements Measured {
         return add(Series.CHANGES, owner, lines);
     }
 
-    /** The last resort for records of changes is the process's log. */
+    /** The last resort for records of changes is the process's log. They are errors, so that no log level suppresses them. */
     static void logUndelivered(List<byte[]> lines) {
-        lines.forEach(line -> LOG.warn(UNDELIVERED, new String(line, StandardCharsets.UTF_8).strip()));
+        lines.forEach(line -> LOG.error(UNDELIVERED, new String(line, StandardCharsets.UTF_8).strip()));
     }
 
     synchronized void leaveOut(Series series) {

@@ -3,6 +3,7 @@ package io.coffer.gateway.core.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -130,8 +131,9 @@ class AuditTrailTest {
     }
 
     @Test
-    void changesThatNoSinkTakesBeforeTheStopGoToTheLogOfTheProcess() {
+    void changesThatNoSinkTakesBeforeTheStopGoToTheLogOfTheProcessAtEveryLevel() {
         var logger = (Logger) LoggerFactory.getLogger(Destination.class);
+        logger.setLevel(Level.ERROR);
         var logged = new ListAppender<ILoggingEvent>();
         logged.start();
         logger.addAppender(logged);
@@ -140,6 +142,7 @@ class AuditTrailTest {
             trail.record(change(1));
         } finally {
             logger.detachAppender(logged);
+            logger.setLevel(null);
         }
         assertThat(logged.list.getLast().getFormattedMessage()).contains("undelivered audit record: {", "user-1");
     }
