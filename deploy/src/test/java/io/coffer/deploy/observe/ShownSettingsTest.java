@@ -16,6 +16,13 @@ class ShownSettingsTest {
                 node: {name: gw-1, token: PLANTED}
                 s3: {region: eu-lab-1}
                 tracing: {endpoint: 'https://collector:4318/?auth=PLANTED'}
+                tls:
+                  acme:
+                    directory: 'https://ca.example.org/directory'
+                    agree-to-terms: true
+                    names: [s3.example.org]
+                    eab-key-id: lab
+                    eab-secret: PLANTEDPLANTEDPLANTEDPLANTEDPLANTEDPLANTEDPLANTE
                 encryption:
                   root-key: PLANTED
                   vault: {address: 'https://user:PLANTED@vault:8200', token: PLANTED}

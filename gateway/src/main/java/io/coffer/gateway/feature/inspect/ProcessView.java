@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.inspect;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 /** The logging and the inner state of this process. No text of it contains a secret. Thread-safe. */
 public interface ProcessView {
@@ -46,7 +47,12 @@ public interface ProcessView {
     }
 
     /** A level that applies until a time, after which the configured one returns. */
-    record ChangedLevel(String logger, Level level, long untilMillis) {}
+    record ChangedLevel(String logger, Level level, long untilMillis) {
+        public ChangedLevel {
+            Objects.requireNonNull(logger);
+            Objects.requireNonNull(level);
+        }
+    }
 
     String read(Part part);
 

@@ -5,6 +5,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.gateway.store.peer.Peers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
@@ -37,8 +38,17 @@ public final class Processes {
     /** Only {@code SET} uses the level and the duration. */
     record LevelQuestion(Action action, String logger, ProcessView.Level level, long millis) {}
 
-    /** @param refusal why the node has changed nothing; empty otherwise */
-    public record Levels(List<ProcessView.ChangedLevel> levels, String refusal) {}
+    /**
+     * The answer of one node. An incomplete one is refused, so that it does not fail the answers of the others.
+     *
+     * @param refusal why the node has changed nothing; empty otherwise
+     */
+    public record Levels(List<ProcessView.ChangedLevel> levels, String refusal) {
+        public Levels {
+            levels = List.copyOf(levels);
+            Objects.requireNonNull(refusal);
+        }
+    }
 
     private Processes(Peers peers, ProcessView view) {
         this.peers = peers;
