@@ -150,8 +150,7 @@ final class BucketItems {
             }
             return Finding.set(String.join(", ", present), String.join(", ", values(wanted)), () -> {
                 // Earlier items of this run have changed the document since the comparison.
-                Element document = read(store, subresource)
-                        .flatMap(XmlDocuments::parse)
+                Element document = readXml(store, subresource)
                         .filter(found -> !XmlDocuments.all(found, element).isEmpty())
                         .orElseGet(() -> parse(xml));
                 Node parent = XmlDocuments.all(document, element).getFirst().getParentNode();
@@ -178,7 +177,17 @@ final class BucketItems {
     }
 
     private Optional<Element> stored(Store store, String subresource) throws IOException {
-        return store.exists(bucket) ? read(store, subresource).flatMap(XmlDocuments::parse) : Optional.empty();
+        return store.exists(bucket) ? readXml(store, subresource) : Optional.empty();
+    }
+
+    /** A document with a control character cannot be parsed. If it counted as missing, its entries would be lost. */
+    private Optional<Element> readXml(Store store, String subresource) throws IOException {
+        Optional<byte[]> bytes = read(store, subresource);
+        Optional<Element> document = bytes.flatMap(XmlDocuments::parse);
+        if (bytes.isPresent() && document.isEmpty()) {
+            throw new IOException("the present " + subresource + " document is not well-formed XML");
+        }
+        return document;
     }
 
     private Optional<byte[]> read(Store store, String subresource) throws IOException {

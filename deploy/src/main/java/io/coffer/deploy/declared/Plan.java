@@ -136,10 +136,15 @@ public final class Plan {
                     throw new IOException(step.item.name() + ": " + e.getMessage(), e);
                 }
             }
-            if (step.finding.action() != Action.SKIP) {
+            if (step.finding.action() != Action.SKIP || isFirstSecret(step.item)) {
                 unreported.add(step.item);
             }
         }
         finished.accept(unreported);
+    }
+
+    /** The first declared secret of a key is recorded even if it is skipped. Otherwise a later start would take it for a new one, and undo a rotation. */
+    private boolean isFirstSecret(Item item) {
+        return item.secret() && steps.stream().anyMatch(step -> item.needs().contains(step.item));
     }
 }

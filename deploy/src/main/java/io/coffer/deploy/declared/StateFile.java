@@ -50,7 +50,10 @@ public final class StateFile {
 
     /** The plan of the command, which compares every item. */
     public Plan plan(Store store, boolean replaceSecrets, Consumer<String> progress) throws IOException {
-        return new Plan(items(store.ownAccount(), _ -> replaceSecrets), store, _ -> false, progress);
+        Plan plan = new Plan(items(store.ownAccount(), _ -> replaceSecrets), store, _ -> false, progress);
+        // People often end the command at its question, which would leave the keys behind.
+        store.deleteKeys();
+        return plan;
     }
 
     /** The plan of a server's start, which compares only new and changed items. It replaces the secrets of keys that earlier starts have applied. */

@@ -207,17 +207,28 @@ public final class Store implements AutoCloseable {
         return answer;
     }
 
+    /** Deletes the keys of this run. Later calls of {@link #s3} create new ones. */
+    void deleteKeys() throws IOException {
+        byAccount.values().forEach(StoreClient::close);
+        byAccount.clear();
+        List<String> failures = new ArrayList<>();
+        for (String key : madeKeys) {
+            // Another run may have deleted an abandoned key already.
+            StoreClient.Answer answer = admin.api("DELETE", "keys/" + key, Map.of(), Map.of());
+            if (!answer.isOk() && answer.status() != NOT_FOUND) {
+                failures.add("the key " + key + " of this run was not deleted. " + answer.reason());
+            }
+        }
+        madeKeys.clear();
+        if (!failures.isEmpty()) {
+            throw new IOException(String.join("; ", failures));
+        }
+    }
+
     @Override
     public void close() throws IOException {
         try (admin) {
-            byAccount.values().forEach(StoreClient::close);
-            for (String key : madeKeys) {
-                // Another run may have deleted an abandoned key already.
-                StoreClient.Answer answer = admin.api("DELETE", "keys/" + key, Map.of(), Map.of());
-                if (!answer.isOk() && answer.status() != NOT_FOUND) {
-                    throw new IOException("the key " + key + " of this run was not deleted. " + answer.reason());
-                }
-            }
+            deleteKeys();
         }
     }
 }

@@ -14,6 +14,7 @@ import io.coffer.common.time.Ticker;
 import io.coffer.deploy.config.GatewayConfig;
 import io.coffer.deploy.config.Listen;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.ServiceStatus;
 import io.coffer.deploy.observe.TraceSender;
 import io.coffer.deploy.role.CloseStack;
 import io.coffer.deploy.role.DeclaredStart;
@@ -41,6 +42,11 @@ import org.slf4j.LoggerFactory;
 /** The process {@code coffer gateway}, which joins a cluster and runs the gateway role. */
 public final class GatewayProcess implements RoleProcess {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayProcess.class);
+
+    /** The pauses between attempts to apply the declared state. */
+    private static final long FIRST_PAUSE_SECONDS = 4;
+
+    private static final long LONGEST_PAUSE_SECONDS = 120;
 
     private final CloseStack resources = new CloseStack();
     private final GatewayEndpoints endpoints;
@@ -113,7 +119,7 @@ public final class GatewayProcess implements RoleProcess {
                             node.identity().node(), metadata.watch().current(), end));
             Registration.of(metadata, clock, random).register(node.node(reachedAt.toString(), ""));
             awaitVolumes(map, local.isShared());
-            declared.apply(context, role.gateway(), node.clusterKey());
+            apply(declared, context, role, node.clusterKey(), local.isShared());
             role.logStartNotes();
             started = true;
         } finally {
@@ -141,6 +147,27 @@ public final class GatewayProcess implements RoleProcess {
             StartupRetry.indefinitely(failure, attempt);
         } else {
             StartupRetry.until(failure, attempt);
+        }
+    }
+
+    /** A gateway that shares its process never gives up, because its failure would also end a metaserver and a dataserver that the cluster needs. */
+    private static void apply(
+            DeclaredStart declared, RoleContext context, GatewayRole role, ClusterKey key, boolean sharesProcess)
+            throws StartException, InterruptedException {
+        for (long seconds = FIRST_PAUSE_SECONDS; ; seconds = Math.min(2 * seconds, LONGEST_PAUSE_SECONDS)) {
+            try {
+                declared.apply(context, role.gateway(), key);
+                return;
+            } catch (StartException e) {
+                if (!sharesProcess) {
+                    throw e;
+                }
+                LOG.error("the gateway is not ready, and tries again in {} s: {}", seconds, e.getMessage());
+                try (ServiceStatus.Wait _ =
+                        ServiceStatus.PROCESS.waitForPeers("the declared state cannot be applied")) {
+                    Thread.sleep(Duration.ofSeconds(seconds));
+                }
+            }
         }
     }
 

@@ -2,24 +2,33 @@ package io.coffer.deploy.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.coffer.common.suite.Suite;
 import io.coffer.deploy.cli.admin.AdminClient;
 import io.coffer.gateway.core.outbound.Trust;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 @Tag(Suite.FEATURES)
 final class DeclaredStartTest {
@@ -72,6 +81,65 @@ final class DeclaredStartTest {
             Files.writeString(file, "accounts: [{name: other, users: [{name: u, groups: [none]}]}]");
             assertThatThrownBy(() -> cluster.startOtherGateway("gate2", ""))
                     .hasMessageContaining("conflict group none of user other/u");
+        }
+    }
+
+    @Test
+    void aSecretThatWasRotatedAfterTheFirstStartDoesNotReturn() throws Exception {
+        try (SmallCluster cluster = new SmallCluster(directory);
+                AdminClient admin = cluster.admin()) {
+            JsonNode leaked = admin.post(Map.of("account", "root"), "keys");
+            String id = leaked.path("accessKey").asString();
+            admin.tell("POST", "keys", id, "disable");
+            cluster.declare(Files.writeString(
+                    directory.resolve("state.yaml"),
+                    "keys: [{access-key: '%s', secret: '%s'}]"
+                            .formatted(id, leaked.path("secretKey").asString())));
+            cluster.startOtherGateway("gate0", cluster.token("gateway")).close();
+
+            String rotated =
+                    admin.post(Map.of(), "keys", id, "rotate").path("secretKey").asString();
+            admin.tell("POST", "keys", id, "enable");
+            try (RoleProcess again = cluster.startOtherGateway("gate0", "");
+                    AdminClient holder = new AdminClient(
+                            again.console().orElseThrow(), id, rotated, Trust.SYSTEM, InstantSource.system())) {
+                assertThat(holder.get("whoami").path("account").asString()).isEqualTo("root");
+            }
+        }
+    }
+
+    @Test
+    void theOtherRolesOfANodeOutliveAFailureToApply() throws Exception {
+        CompletableFuture<Boolean> failed = new CompletableFuture<>();
+        AppenderBase<ILoggingEvent> log = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                if (event.getFormattedMessage().contains("conflict group late of user root/u")) {
+                    failed.complete(true);
+                }
+            }
+        };
+        log.start();
+        Logger logger = (Logger) LoggerFactory.getLogger(GatewayProcess.class);
+        logger.addAppender(log);
+        try (SmallCluster cluster = new SmallCluster(directory);
+                AdminClient admin = cluster.admin();
+                ExecutorService threads = Executors.newSingleThreadExecutor()) {
+            cluster.stop();
+            cluster.declare(Files.writeString(directory.resolve("state.yaml"), "users: [{name: u, groups: [late]}]"));
+            Future<RoleProcess> node = threads.submit(cluster::startCombined);
+            try {
+                await().atMost(Duration.ofMinutes(2)).until(() -> failed.isDone() || node.isDone());
+                assertThat(node).isNotDone();
+
+                admin.post(Map.of("name", "late"), "accounts", "root", "groups");
+                node.get(2, TimeUnit.MINUTES);
+            } finally {
+                node.cancel(true);
+            }
+            assertThat(admin.get("accounts", "root", "users", "u").toString()).contains("late");
+        } finally {
+            logger.detachAppender(log);
         }
     }
 

@@ -8,6 +8,9 @@ import io.coffer.common.config.ConfigSource;
 import io.coffer.common.suite.Suite;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.config.ServerConfig;
+import io.coffer.deploy.declared.Plan;
+import io.coffer.deploy.declared.StateFile;
+import io.coffer.deploy.declared.Store;
 import io.coffer.deploy.single.CofferServer;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
@@ -18,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -199,6 +203,41 @@ final class ApplyCommandTest {
                         new StoreClient.Target(own.s3(), "us-east-1", "APP", "hush-of-app", "", Trust.SYSTEM))) {
             assertThat(client.bucket("GET", "first", "", new byte[0]).status()).isEqualTo(200);
         }
+    }
+
+    @Test
+    void noKeyOfTheRunExistsWhileItWaitsForConfirmation() throws IOException {
+        String yaml = "accounts: [{name: waiting, buckets: [{name: waiting, versioning: %s}]}]";
+        assertApplies(yaml.formatted(false));
+        Path file = Files.writeString(directory.resolve("state.yaml"), yaml.formatted(true));
+
+        try (Store store = new Store(
+                new StoreClient.Target(server.admin(), "us-east-1", "ROOTKEY", "root-secret", "", Trust.SYSTEM),
+                Optional.of(server.s3()))) {
+            Plan plan = StateFile.read(file.toString(), Map.of()).plan(store, false, _ -> {});
+            assertThat(plan.size()).isOne();
+            assertThat(json("key", "list", "--account", "waiting")).isEmpty();
+            plan.apply(_ -> {});
+        }
+        assertThat(json("key", "list", "--account", "waiting")).isEmpty();
+    }
+
+    @Test
+    void rulesThatCannotBeReadAreNotReplaced() throws IOException {
+        assertApplies("buckets: [{name: odd-rules}]");
+        String rules = """
+                <?xml version="1.1"?><LifecycleConfiguration><Rule><ID>theirs</ID><Filter><Prefix>&#1;</Prefix></Filter>\
+                <Status>Enabled</Status><Expiration><Days>9</Days></Expiration></Rule></LifecycleConfiguration>""";
+        try (StoreClient client = new StoreClient(
+                new StoreClient.Target(server.s3(), "us-east-1", "ROOTKEY", "root-secret", "", Trust.SYSTEM))) {
+            assertThat(client.bucket("PUT", "odd-rules", "lifecycle", rules.getBytes(StandardCharsets.UTF_8))
+                            .status())
+                    .isEqualTo(200);
+        }
+
+        Result result = apply("buckets: [{name: odd-rules, lifecycle: [{id: ours, expire-days: 1}]}]", "--yes");
+        assertThat(s3("ROOTKEY", "root-secret", "odd-rules", "lifecycle")).contains("theirs");
+        assertThat(result.err).contains("the present lifecycle document is not well-formed");
     }
 
     private void assertApplies(String yaml) throws IOException {
