@@ -97,7 +97,7 @@ class FirstClusterPageIT {
                     assertThat(first.sh("coffer admin health")).containsPattern("host +3 +1");
                 });
         assertThat(first.sh(commands("5. Store an object"))).isEqualTo("hello");
-        assertThat(first.sh("curl -fsSL --cacert /etc/coffer/ca.pem https://store-2:9001/"))
+        assertThat(first.sh("curl -fsSL -H Accept:text/html --cacert /etc/coffer/ca.pem https://store-2:9001/"))
                 .contains("<html");
 
         String secret = first.sh("awk '/secret/ {print $2}' /var/lib/coffer/metaserver/keys/root")
