@@ -8,6 +8,7 @@ import io.coffer.deploy.cli.Subcommands;
 import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.deploy.cli.bench.BenchCommand;
 import io.coffer.deploy.cli.cluster.ClusterCommand;
+import io.coffer.deploy.cli.pod.PodCommand;
 import io.coffer.deploy.cli.setup.JoinCommand;
 import io.coffer.deploy.cli.setup.SetupCommand;
 import java.io.PrintWriter;
@@ -41,6 +42,7 @@ public final class Coffer implements Callable<Integer> {
             RoleCommands.Dataserver.class,
             HardwareAgentCommand.class,
             ClusterCommand.class,
+            PodCommand.class,
             RestoreCommand.class,
             BenchCommand.class);
 

@@ -58,6 +58,16 @@ public final class WriteOnceLoad implements AutoCloseable {
      * @param names knows the endpoint's name; the stock client tries one address after the other
      */
     public WriteOnceLoad(URI endpoint, String bucket, Random random, DnsResolver names) {
+        this(
+                endpoint,
+                bucket,
+                random,
+                names,
+                AwsBasicCredentials.create(StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY));
+    }
+
+    /** The same for a store that has generated its own key. */
+    public WriteOnceLoad(URI endpoint, String bucket, Random random, DnsResolver names, AwsBasicCredentials key) {
         this.bucket = bucket;
         this.s3 = S3Client.builder()
                 .endpointOverride(endpoint)
@@ -67,8 +77,7 @@ public final class WriteOnceLoad implements AutoCloseable {
                         .socketTimeout(Duration.ofSeconds(20))
                         .dnsResolver(names))
                 .overrideConfiguration(configuration -> configuration.addMetricPublisher(new Retries()))
-                .credentialsProvider(StaticCredentialsProvider.create(
-                        AwsBasicCredentials.create(StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY)))
+                .credentialsProvider(StaticCredentialsProvider.create(key))
                 .build();
         s3.createBucket(request -> request.bucket(bucket));
         for (int i = 0; i < THREADS; i++) {

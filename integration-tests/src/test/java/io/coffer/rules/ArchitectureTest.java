@@ -223,8 +223,9 @@ final class ArchitectureTest {
         assertThat(readers)
                 .containsExactlyInAnyOrder(
                         "JsonReader",
-                        "AdminClient", // It and the next two read the answers of servers.
+                        "AdminClient", // It and the next three read the answers of servers.
                         "StoreClient",
+                        "SharedSecret",
                         "VaultClient",
                         "ClusterLayout"); // It reads its own file.
     }

@@ -8,9 +8,11 @@ import java.util.List;
  * The settings that only {@code coffer node} has. docs/reference/configuration.md is generated from the parameter comments of this record and its sections.
  *
  * @param roles the roles that the process runs. See docs/deploy/node.md
+ * @param readyAfterCatchUp whether the gateway's {@code /readyz} fails after a start until the process's metadata and volumes have caught up. See docs/deploy/kubernetes.md
  */
 public record RolesConfig(
         List<Node.Role> roles,
+        boolean readyAfterCatchUp,
         NodeConfig node,
         Server metaserver,
         Server dataserver,
@@ -23,6 +25,7 @@ public record RolesConfig(
     public RolesConfig() {
         this(
                 BY_RIGHTS,
+                false,
                 new NodeConfig(),
                 new Server("", "", new MetaserverConfig().admin().address()),
                 new Server("", "", new DataserverConfig().admin().address()),

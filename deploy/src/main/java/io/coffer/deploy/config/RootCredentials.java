@@ -174,10 +174,14 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
     }
 
     private static RootCredentials make(FileSystem keys, SecureRandom random) throws IOException {
-        RootCredentials made =
-                new RootCredentials(text(UPPER, ACCESS_LENGTH, random), text(ANY, SECRET_LENGTH, random), true);
+        RootCredentials made = generate(random);
         made.save(keys);
         return made;
+    }
+
+    /** A new pair, which is not stored yet. */
+    public static RootCredentials generate(SecureRandom random) {
+        return new RootCredentials(text(UPPER, ACCESS_LENGTH, random), text(ANY, SECRET_LENGTH, random), true);
     }
 
     /** Keeps the pair in a directory of keys. */

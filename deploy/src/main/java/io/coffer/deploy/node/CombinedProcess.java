@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BiConsumer;
@@ -52,7 +53,10 @@ public final class CombinedProcess implements RoleProcess {
         this.environment = environment;
         this.onStarted = onStarted;
         RolesConfig process = config.process();
-        this.local = new LocalRoles(process.roles());
+        Set<String> awaited = process.readyAfterCatchUp()
+                ? process.roles().stream().map(role -> config.node(role).name()).collect(Collectors.toSet())
+                : Set.of();
+        this.local = new LocalRoles(process.roles(), new CatchUp(awaited));
         this.parts = CLOSING_ORDER.stream()
                 .filter(process.roles()::contains)
                 .map(Part::new)
@@ -117,6 +121,7 @@ public final class CombinedProcess implements RoleProcess {
         if (endIfAllRemoved()) {
             throw new StartException("no role is left to run");
         }
+        local.catchUp().started();
     }
 
     /** Direct calls have no handshake that would notice a role of another cluster. */

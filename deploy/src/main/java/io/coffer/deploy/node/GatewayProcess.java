@@ -108,7 +108,9 @@ public final class GatewayProcess implements RoleProcess {
                     new GatewayRole.Health(
                             () -> stopping
                                     ? Optional.of("it is about to end")
-                                    : notReady(map.get()).or(declared::notReady),
+                                    : notReady(map.get())
+                                            .or(declared::notReady)
+                                            .or(() -> local.catchUp().pending(metadata)),
                             () -> true));
             RegionCheck.check(Switches.of(config.switches()).get(Switch.REGION), metadata);
             RootAccountKey.ensure(role.gateway(), metadata, environment.variables());

@@ -40,6 +40,7 @@ public final class LocalRoles {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final List<Node.Role> roles;
+    private final CatchUp catchUp;
     private final CompletableFuture<Sponsor> sponsor = new CompletableFuture<>();
     private final CompletableFuture<MetaServer> metaserver = new CompletableFuture<>();
     private volatile boolean metaserverClosed;
@@ -50,8 +51,13 @@ public final class LocalRoles {
     private record Dataserver(JoinedNode node, NodeId id, ChunkStore chunks) {}
 
     /** @param roles those of the process, of which the first invites the others; may be empty if there is only one */
-    LocalRoles(List<Node.Role> roles) {
+    LocalRoles(List<Node.Role> roles, CatchUp catchUp) {
         this.roles = List.copyOf(roles);
+        this.catchUp = catchUp;
+    }
+
+    CatchUp catchUp() {
+        return catchUp;
     }
 
     boolean isShared() {

@@ -3,6 +3,7 @@ package io.coffer.deploy.node;
 import io.coffer.common.time.WallClock;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The inputs of a cluster process besides its configuration.
@@ -16,6 +17,6 @@ public record ProcessEnvironment(
         Map<String, String> variables, WallClock clock, RemovedNodeExit removal, LocalRoles local) {
     /** For a process with one role. */
     public ProcessEnvironment(Map<String, String> variables, WallClock clock, RemovedNodeExit removal) {
-        this(variables, clock, removal, new LocalRoles(List.of()));
+        this(variables, clock, removal, new LocalRoles(List.of(), new CatchUp(Set.of())));
     }
 }

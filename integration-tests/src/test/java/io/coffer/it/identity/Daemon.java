@@ -23,12 +23,19 @@ final class Daemon implements AutoCloseable {
 
     /** Starts the command and waits until the port takes connections. */
     Daemon(Path log, int port, String... command) throws IOException {
+        this(log, "127.0.0.1", port, command);
+    }
+
+    /** The same for a server at an address of a network that the test has made. */
+    Daemon(Path log, String address, int port, String... command) throws IOException {
         this.process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
         try {
-            Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> !process.isAlive() || isListening(port));
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(60))
+                    .until(() -> !process.isAlive() || isListening(address, port));
         } catch (RuntimeException e) {
             close();
             throw e;
@@ -56,8 +63,8 @@ final class Daemon implements AutoCloseable {
         throw new IOException("there is no free port up to " + LAST_PORT);
     }
 
-    private static boolean isListening(int port) {
-        try (Socket socket = new Socket("127.0.0.1", port)) {
+    private static boolean isListening(String address, int port) {
+        try (Socket socket = new Socket(address, port)) {
             return true;
         } catch (IOException e) {
             return false;

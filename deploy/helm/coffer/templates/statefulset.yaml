@@ -1,0 +1,189 @@
+{{- if eq (int .Values.replicas) 2 }}{{ fail "replicas must be 1, or 3 or more: two pods cannot spare either of them" }}{{ end -}}
+{{- if and .Values.declaredState .Values.declaredStateSecret }}{{ fail "give declaredState or declaredStateSecret, not both" }}{{ end -}}
+{{- $name := include "coffer.name" . -}}
+{{- $cluster := gt (int .Values.replicas) 1 -}}
+{{- $component := ternary "node" "server" $cluster -}}
+{{- $domain := printf "%s-peers.%s.svc.%s" $name .Release.Namespace .Values.clusterDomain -}}
+{{- /* Always the first three, so that adding pods restarts none. */ -}}
+{{- $peers := list (printf "%s-0.%s" $name $domain) (printf "%s-1.%s" $name $domain) (printf "%s-2.%s" $name $domain) -}}
+{{- $scheme := ternary "HTTP" "HTTPS" (empty .Values.tlsSecret) -}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ $name }}
+  {{- include "coffer.labels" . | nindent 2 }}
+spec:
+  replicas: {{ .Values.replicas }}
+  serviceName: {{ $name }}-peers
+  podManagementPolicy: Parallel
+  persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
+  selector:
+    matchLabels:
+      {{- include "coffer.selector" . | nindent 6 }}
+      # A selector is immutable, so Kubernetes refuses to turn a single node into a cluster, or back.
+      app.kubernetes.io/component: {{ $component }}
+  template:
+    metadata:
+      labels:
+        {{- include "coffer.selector" . | nindent 8 }}
+        app.kubernetes.io/component: {{ $component }}
+      annotations:
+        checksum/config: {{ list .Values.config .Values.declaredState | toJson | sha256sum | quote }}
+        {{- with .Values.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
+    spec:
+      serviceAccountName: {{ $name }}
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: {{ add 120 (ternary .Values.restartWaitSeconds 0 $cluster) }}
+      securityContext: {{- toYaml .Values.podSecurityContext | nindent 8 }}
+      {{- with .Values.image.pullSecrets }}
+      imagePullSecrets:
+        {{- range . }}
+        - name: {{ . | quote }}
+        {{- end }}
+      {{- end }}
+      {{- with .Values.nodeSelector }}
+      nodeSelector: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- with .Values.tolerations }}
+      tolerations: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      affinity:
+        podAntiAffinity:
+          {{- if eq .Values.spread "required" }}
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: {{- include "coffer.selector" . | nindent 18 }}
+          {{- else }}
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels: {{- include "coffer.selector" . | nindent 20 }}
+          {{- end }}
+      initContainers:
+        - name: prepare
+          {{- include "coffer.container" . | nindent 10 }}
+          command:
+            - coffer
+            - pod
+            - --name=$(POD_NAME)
+            - --secret={{ $name }}
+            {{- if $cluster }}
+            - --peers={{ join "," $peers }}
+            {{- end }}
+          env:
+            - name: POD_NAME
+              valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            {{- with .Values.existingSecret }}{{ include "coffer.rootKey" . | nindent 12 }}{{ end }}
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: run, mountPath: /run/coffer}
+            - {name: tmp, mountPath: /tmp}
+            # Only this container reaches the Kubernetes API.
+            - {name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
+      containers:
+        - name: coffer
+          {{- include "coffer.container" . | nindent 10 }}
+          {{- if $cluster }}
+          command: [sh, /config/pod.sh, start]
+          lifecycle:
+            preStop:
+              exec:
+                command: [sh, /config/pod.sh, await-turn, {{ int .Values.restartWaitSeconds | quote }}]
+          {{- else }}
+          command: [coffer, server, /data/store, --config, /config/coffer.yaml]
+          {{- end }}
+          env:
+            {{- include "coffer.rootKey" (.Values.existingSecret | default $name) | nindent 12 }}
+            - {name: COFFER_S3_ADDRESS, value: "0.0.0.0:9000"}
+            - {name: COFFER_ADMIN_ADDRESS, value: "0.0.0.0:9001"}
+            {{- if $cluster }}
+            - name: POD_NAME
+              valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            - {name: COFFER_NODE_LOCATION, value: "site/rack/$(POD_NAME)"}
+            - {name: COFFER_NODE_DIRECTORY, value: /data/node}
+            - {name: COFFER_DISKS, value: /data/disk}
+            - {name: COFFER_NODE_METASERVERS, value: "{{ join ":9100," $peers }}:9100"}
+            - {name: COFFER_READY_AFTER_CATCH_UP, value: "true"}
+            - {name: COFFER_RPC_ADDRESS, value: "0.0.0.0:9100"}
+            - {name: COFFER_RAFT_ADDRESS, value: "0.0.0.0:9101"}
+            - {name: COFFER_METASERVER_ADMIN, value: "0.0.0.0:9102"}
+            - {name: COFFER_CHUNKS_ADDRESS, value: "0.0.0.0:9200"}
+            - {name: COFFER_DATASERVER_ADMIN, value: "0.0.0.0:9202"}
+            {{- range list "COFFER_ADVERTISE" "COFFER_RPC_ADVERTISE" "COFFER_RAFT_ADVERTISE" "COFFER_CHUNKS_ADVERTISE" }}
+            - {name: {{ . }}, value: "$(POD_NAME).{{ $domain }}"}
+            {{- end }}
+            {{- end }}
+            {{- if .Values.tlsSecret }}
+            - {name: COFFER_TLS_ENABLED, value: "true"}
+            - {name: COFFER_TLS_CERTIFICATE, value: /tls/tls.crt}
+            - {name: COFFER_TLS_KEY, value: /tls/tls.key}
+            {{- end }}
+            {{- if or .Values.declaredState .Values.declaredStateSecret }}
+            - {name: COFFER_DECLARED_STATE, value: {{ ternary "/config" "/declared" (empty .Values.declaredStateSecret) }}/state.yaml}
+            {{- end }}
+            {{- with .Values.extraEnv }}{{ toYaml . | nindent 12 }}{{ end }}
+          ports:
+            - {name: s3, containerPort: 9000}
+            - {name: admin, containerPort: 9001}
+            {{- if $cluster }}
+            - {name: metaserver, containerPort: 9102}
+            - {name: dataserver, containerPort: 9202}
+            {{- end }}
+          # A start may wait for other pods or recover for long, and a restart would not help, so this probe never gives up.
+          startupProbe:
+            httpGet: {path: /healthz, port: admin, scheme: {{ $scheme }}}
+            periodSeconds: 2
+            timeoutSeconds: 5
+            failureThreshold: 100000000
+          livenessProbe:
+            httpGet: {path: /healthz, port: admin, scheme: {{ $scheme }}}
+            timeoutSeconds: 10
+            failureThreshold: 6
+          readinessProbe:
+            httpGet: {path: /readyz, port: admin, scheme: {{ $scheme }}}
+            periodSeconds: 2
+            timeoutSeconds: 5
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: run, mountPath: /run/coffer, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+            - {name: config, mountPath: /config, readOnly: true}
+            {{- if .Values.tlsSecret }}
+            - {name: tls, mountPath: /tls, readOnly: true}
+            {{- end }}
+            {{- if .Values.declaredStateSecret }}
+            - {name: declared, mountPath: /declared, readOnly: true}
+            {{- end }}
+            {{- with .Values.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
+      volumes:
+        - {name: run, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+        - {name: tmp, emptyDir: {}}
+        - {name: config, secret: {secretName: {{ $name }}-config}}
+        - name: account
+          projected:
+            sources:
+              - serviceAccountToken: {path: token}
+              - configMap: {name: kube-root-ca.crt, items: [{key: ca.crt, path: ca.crt}]}
+              - downwardAPI: {items: [{path: namespace, fieldRef: {fieldPath: metadata.namespace}}]}
+        {{- with .Values.tlsSecret }}
+        - {name: tls, secret: {secretName: {{ . | quote }}}}
+        {{- end }}
+        {{- with .Values.declaredStateSecret }}
+        - {name: declared, secret: {secretName: {{ . | quote }}}}
+        {{- end }}
+        {{- with .Values.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with .Values.persistence.storageClass }}
+        storageClassName: {{ . | quote }}
+        {{- end }}
+        resources:
+          requests:
+            storage: {{ .Values.persistence.size | quote }}

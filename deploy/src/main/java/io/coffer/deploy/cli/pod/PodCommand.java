@@ -1,0 +1,171 @@
+package io.coffer.deploy.cli.pod;
+
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.deploy.cli.admin.AdminClient;
+import io.coffer.deploy.cli.admin.AdminFailure;
+import io.coffer.deploy.config.MetaserverConfig;
+import io.coffer.deploy.config.RootCredentials;
+import io.coffer.deploy.config.StartException;
+import io.coffer.gateway.core.outbound.Trust;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code coffer pod}, the init container of the Helm chart. It may be interrupted and repeated at any point.
+ *
+ * <p>Every volume gets a random id. The shared secret records the id of the founder's volume before the founding begins, so an empty volume never
+ * founds a second cluster, even while all other pods are down. The id is also part of the nodes' names, because the nodes of a lost volume keep
+ * theirs until an operator removes them.
+ */
+@Command(
+        name = "pod",
+        description = "Prepare a pod of the Helm chart, which runs this command itself.",
+        mixinStandardHelpOptions = true)
+public final class PodCommand implements Callable<Integer> {
+    private static final String ACCESS_KEY = "access-key";
+    private static final String SECRET_KEY = "secret-key";
+    private static final String FOUNDER = "founder";
+    private static final String UNKNOWN_FOUNDER = "unknown";
+    private static final String DATA = "/data";
+    private static final String STORE = "store";
+    private static final String NODE = "node";
+    private static final String VOLUME_ID = NODE + "/volume-id";
+    private static final String OUTPUT = "/run/coffer";
+    private static final int ID_BYTES = 4;
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final int CONNECT_TIMEOUT_MILLIS = 3000;
+
+    /** The server's container may wait long for its image, and this command is not repeated when that container restarts. */
+    private static final String TOKEN_LIFE = "24h";
+
+    private final SecureRandom random = new SecureRandom();
+    private final MetaserverConfig defaults = new MetaserverConfig();
+
+    @Option(names = "--name", paramLabel = "POD", required = true, description = "The name of this pod.")
+    private String name = "";
+
+    @Option(names = "--secret", paramLabel = "NAME", required = true, description = "The secret that the pods share.")
+    private String secretName = "";
+
+    @Option(
+            names = "--peers",
+            paramLabel = "HOST",
+            split = ",",
+            description = "The host names of the first pods of a cluster. Default: none, for a single node")
+    private List<String> peers = List.of();
+
+    @Override
+    public Integer call() throws IOException, StartException, InterruptedException, URISyntaxException {
+        FileSystem data = RealFileSystem.at(DATA);
+        if (data.exists(peers.isEmpty() ? NODE : STORE)) {
+            throw new StartException("the volume belongs to " + (peers.isEmpty() ? "a cluster" : "a single node")
+                    + ": restore the former value of 'replicas', or install another release and copy the objects");
+        }
+        try (SharedSecret secret = new SharedSecret(secretName, System.getenv())) {
+            RootCredentials root = rootKey(secret);
+            if (!peers.isEmpty()) {
+                prepareNode(data, secret, root);
+            }
+        }
+        return 0;
+    }
+
+    private RootCredentials rootKey(SharedSecret secret) throws IOException, StartException {
+        Optional<RootCredentials> given = RootCredentials.own(System.getenv());
+        if (given.isPresent()) {
+            return given.get();
+        }
+        RootCredentials made = RootCredentials.generate(random);
+        Map<String, String> stored =
+                secret.addMissing(Map.of(ACCESS_KEY, made.accessKey(), SECRET_KEY, made.secretKey()));
+        return new RootCredentials(
+                Objects.requireNonNull(stored.get(ACCESS_KEY)), Objects.requireNonNull(stored.get(SECRET_KEY)), false);
+    }
+
+    private void prepareNode(FileSystem data, SharedSecret secret, RootCredentials root)
+            throws IOException, InterruptedException {
+        String id = volumeId(data);
+        boolean joined = data.exists(NODE + "/metaserver/" + RootCredentials.KEYS + "/" + NodeIdentity.FILE);
+        boolean founds = false;
+        if (joined || name.endsWith("-0")) {
+            boolean exists = joined || peers.stream().anyMatch(this::isMember);
+            String founder = secret.addMissing(Map.of(FOUNDER, exists ? UNKNOWN_FOUNDER : id))
+                    .get(FOUNDER);
+            founds = id.equals(founder) && (joined || !exists);
+            if (!joined && !founds) {
+                System.err.println("The volume is empty, but a cluster was founded before, so this pod joins it."
+                        + " If all its volumes were deleted, uninstall the release and delete the secret " + secretName
+                        + ".");
+            }
+        }
+        FileSystem output = RealFileSystem.at(OUTPUT);
+        String variables = "COFFER_NODE_NAME=%s-%s\nCOFFER_INITIALIZE=%s\n".formatted(name, id, founds);
+        if (!joined && !founds) {
+            output.replace("token", awaitToken(root).getBytes(StandardCharsets.UTF_8));
+            variables += "COFFER_NODE_TOKEN_FILE=" + OUTPUT + "/token\n";
+        }
+        output.replace("variables", variables.getBytes(StandardCharsets.UTF_8));
+        System.out.println(name + (joined ? " is a member" : founds ? " founds the cluster" : " joins the cluster"));
+    }
+
+    private String volumeId(FileSystem data) throws IOException {
+        if (!data.exists(VOLUME_ID)) {
+            byte[] id = new byte[ID_BYTES];
+            random.nextBytes(id);
+            data.createDirectories(NODE);
+            data.replace(VOLUME_ID, id);
+        }
+        return HexFormat.of().formatHex(data.readSmall(VOLUME_ID, ID_BYTES));
+    }
+
+    /** Only a member of a cluster listens for Raft, and it does so without a majority too. */
+    private boolean isMember(String peer) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(peer, defaults.raft().address().port()), CONNECT_TIMEOUT_MILLIS);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Waits without a limit, because the pod can do nothing else. Each reason is printed once. */
+    private String awaitToken(RootCredentials root) throws InterruptedException {
+        Set<String> told = new HashSet<>();
+        while (true) {
+            for (String peer : peers) {
+                URI admin = URI.create(
+                        "http://" + peer + ":" + defaults.admin().address().port());
+                try (AdminClient client = new AdminClient(
+                        admin, root.accessKey(), root.secretKey(), Trust.SYSTEM, InstantSource.system())) {
+                    return client.post(Map.of("role", "metaserver", "ttl", TOKEN_LIFE), "tokens")
+                            .path("token")
+                            .asString();
+                } catch (AdminFailure e) {
+                    if (told.add(peer + " " + e.code())) {
+                        System.err.println("Waiting for a join token: " + e.getMessage());
+                    }
+                }
+            }
+            Thread.sleep(PAUSE);
+        }
+    }
+}
