@@ -1,0 +1,60 @@
+- name: Start the service
+  ansible.builtin.systemd:
+    name: coffer-node
+    enabled: true
+    state: started
+
+# A handler would forget the restart if the run ended before it.
+- name: Compare the running process with the program and the settings
+  ansible.builtin.shell: |
+    pid=$(systemctl show --value --property MainPID coffer-node)
+    case $(readlink "/proc/$pid/exe") in
+      "$(readlink -f /opt/coffer/snapshots/current)"/*) ;;
+      *) echo program ;;
+    esac
+    grep -qzx SETTINGS_CHECKSUM={{ coffer_checksum }} "/proc/$pid/environ" || echo settings
+  register: coffer_stale
+  changed_when: false
+
+- name: Restart the host when the cluster can spare it
+  when: coffer_stale.stdout | length > 0
+  block:
+    - name: Read the host's location
+      ansible.builtin.slurp:
+        src: /etc/coffer/node.yaml
+      register: coffer_configuration
+      no_log: true
+
+    - name: Wait until the cluster can spare the host
+      ansible.builtin.command:
+        argv:
+          - coffer
+          - admin
+          - upgrade
+          - next
+          - "{{ (coffer_configuration.content | b64decode | from_yaml).node.location }}"
+          - "--wait={{ coffer_wait_seconds }}s"
+      delegate_to: "{{ coffer_admin_host }}"
+      register: coffer_turn
+      changed_when: false
+      failed_when: coffer_turn.rc not in [0, 4]
+
+    - name: Stop if the cluster can never spare the host
+      ansible.builtin.fail:
+        msg: "{{ coffer_turn.stdout_lines[2:] + ['Set coffer_restart_anyway to accept this.'] }}"
+      when: coffer_turn.rc == 4 and not coffer_restart_anyway | bool
+
+    - name: Restart the service
+      ansible.builtin.systemd:
+        name: coffer-node
+        state: restarted
+
+# A new cluster has no volumes until further hosts have joined.
+- name: Wait until the host is ready
+  ansible.builtin.command: systemctl show --value --property StatusText coffer-node
+  when: coffer_stale.stdout | length > 0
+  register: coffer_status
+  changed_when: false
+  until: coffer_status.stdout is match('ready|.*no volumes')
+  delay: 2
+  retries: "{{ coffer_wait_seconds | int // 2 }}"
