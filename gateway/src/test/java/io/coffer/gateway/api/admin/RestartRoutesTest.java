@@ -151,7 +151,7 @@ final class RestartRoutesTest extends AdminFixture {
     }
 
     @Test
-    void theReasonsTellWhetherRequestsWouldFail() {
+    void aCodeThatNeedsEveryHostSparesOneOnlyIfCopiesTakeTheWrites() {
         hosts(3);
         scheme = "ec-2+1";
         group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.OWN.newest()));
@@ -161,7 +161,7 @@ final class RestartRoutesTest extends AdminFixture {
         assertThat(ask("host=h1").getLast()).startsWith("no volume of ec-2+1 would take writes");
         group.given()
                 .volume(new Volume(new VolumeId(2), 1, "replica-2", copies, Volume.State.OPEN, members.subList(1, 3)));
-        assertThat(ask("host=h1").getLast()).startsWith("requests would still succeed");
+        assertThat(ask("host=h1")).containsExactly("NOW", "new objects go to other volumes or to temporary copies meanwhile");
     }
 
     @Test

@@ -82,11 +82,10 @@ final class RestartCheck {
             // Only full disks are left as a cause of harm.
             return new Result(harms.isEmpty() ? Verdict.NOW : Verdict.WAIT, harms);
         }
-        shortages.addAll(harms);
         if (harms.isEmpty() && !shortages.contains(NO_GATEWAY)) {
-            shortages.add(
-                    "requests would still succeed, because new objects go to other volumes or to temporary copies");
+            return new Result(Verdict.NOW, List.of("new objects go to other volumes or to temporary copies meanwhile"));
         }
+        shortages.addAll(harms);
         return new Result(Verdict.NEVER, List.copyOf(shortages));
     }
 
