@@ -24,7 +24,9 @@ final class DeployRulesTest {
     @ParameterizedTest
     @CsvSource({
         "config, config",
-        "role, role config backup observe",
+        "declared, declared client",
+        "hardware, hardware config",
+        "role, role config backup observe declared hardware",
         "single, single role config backup observe",
         "node, node role config backup observe"
     })
