@@ -88,6 +88,7 @@
     <assembly-plugin.version>3.8.0</assembly-plugin.version>
     <clean-plugin.version>3.5.0</clean-plugin.version>
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
+    <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
     <deploy-plugin.version>3.1.4</deploy-plugin.version>
     <enforcer-plugin.version>3.7.0</enforcer-plugin.version>
@@ -95,8 +96,10 @@
     <frontend-plugin.version>2.0.2</frontend-plugin.version>
     <install-plugin.version>3.1.4</install-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
+    <jdeb-plugin.version>1.15</jdeb-plugin.version>
     <protobuf-plugin.version>5.1.8</protobuf-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
+    <rpm-plugin.version>1.13.0</rpm-plugin.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <spotless-plugin.version>3.11.0</spotless-plugin.version>
     <surefire-plugin.version>3.6.1</surefire-plugin.version>

@@ -14,6 +14,12 @@
   <name>Coffer deploy</name>
   <description>The launcher: wires the servers into processes, and the command line.</description>
 
+  <properties>
+    <!-- The profiles of the Linux platforms turn the packages on. -->
+    <packages.phase>none</packages.phase>
+    <packages.sources>${project.basedir}/src/main/package</packages.sources>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.coffer</groupId>
@@ -146,7 +152,35 @@
   </build>
   <profiles>
     <profile>
-      <!-- ./mvnw -Prelease -DskipTests package: deploy/target/coffer-release.tar.gz, which needs no JDK. -->
+      <id>linux-x86-64</id>
+      <activation>
+        <os>
+          <name>linux</name>
+          <arch>amd64</arch>
+        </os>
+      </activation>
+      <properties>
+        <packages.phase>package</packages.phase>
+        <deb.architecture>amd64</deb.architecture>
+        <rpm.architecture>x86_64</rpm.architecture>
+      </properties>
+    </profile>
+    <profile>
+      <id>linux-arm64</id>
+      <activation>
+        <os>
+          <name>linux</name>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <packages.phase>package</packages.phase>
+        <deb.architecture>arm64</deb.architecture>
+        <rpm.architecture>aarch64</rpm.architecture>
+      </properties>
+    </profile>
+    <profile>
+      <!-- ./mvnw -Prelease -DskipTests package: the archives and packages of docs/deploy/install.md, in deploy/target. -->
       <id>release</id>
       <build>
         <plugins>
@@ -197,6 +231,21 @@
                   </arguments>
                 </configuration>
               </execution>
+              <execution>
+                <id>shared-files</id>
+                <phase>${packages.phase}</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${packages.sources}/make-shared-files</executable>
+                  <arguments>
+                    <argument>${project.build.directory}</argument>
+                    <argument>${project.version}</argument>
+                    <argument>${project.build.outputTimestamp}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
           <plugin>
@@ -215,6 +264,178 @@
                   <finalName>coffer</finalName>
                   <attach>false</attach>
                   <tarLongFileMode>posix</tarLongFileMode>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- Both packages give every file the time of the build, which is the time that the class caches expect of the jars. -->
+          <plugin>
+            <groupId>org.vafer</groupId>
+            <artifactId>jdeb</artifactId>
+            <version>${jdeb-plugin.version}</version>
+            <executions>
+              <execution>
+                <id>deb</id>
+                <phase>${packages.phase}</phase>
+                <goals>
+                  <goal>jdeb</goal>
+                </goals>
+                <configuration>
+                  <deb>${project.build.directory}/coffer_${project.version}_${deb.architecture}.deb</deb>
+                  <controlDir>${packages.sources}/control</controlDir>
+                  <attach>false</attach>
+                  <changesEnabled>false</changesEnabled>
+                  <dataSet>
+                    <data>
+                      <type>archive</type>
+                      <src>${project.build.directory}/coffer-release.tar.gz</src>
+                      <mapper><type>perm</type><prefix>/opt</prefix><uid>0</uid><gid>0</gid><user>root</user><group>root</group></mapper>
+                    </data>
+                    <data>
+                      <type>directory</type>
+                      <src>${packages.sources}/systemd</src>
+                      <mapper><type>perm</type><prefix>/lib/systemd/system</prefix></mapper>
+                    </data>
+                    <data>
+                      <type>directory</type>
+                      <src>${project.build.directory}/release/share</src>
+                      <mapper><type>perm</type><prefix>/usr/share</prefix></mapper>
+                    </data>
+                    <data>
+                      <type>link</type>
+                      <linkName>/usr/bin/coffer</linkName>
+                      <linkTarget>/opt/coffer/bin/coffer</linkTarget>
+                    </data>
+                  </dataSet>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>de.dentrassi.maven</groupId>
+            <artifactId>rpm</artifactId>
+            <version>${rpm-plugin.version}</version>
+            <executions>
+              <execution>
+                <id>rpm</id>
+                <phase>${packages.phase}</phase>
+                <goals>
+                  <goal>rpm</goal>
+                </goals>
+                <configuration>
+                  <packageName>coffer</packageName>
+                  <architecture>${rpm.architecture}</architecture>
+                  <outputFileName>coffer-${project.version}-1.${rpm.architecture}.rpm</outputFileName>
+                  <summary>On-premise object store with the Amazon S3 API</summary>
+                  <description>The servers, the command line and the web console of Coffer, with a Java runtime.</description>
+                  <attach>false</attach>
+                  <evalHostname>false</evalHostname>
+                  <requires>
+                    <require>/usr/sbin/useradd</require>
+                    <require>libstdc++.so.6()(64bit)</require>
+                  </requires>
+                  <!-- Only after the transaction are the files of the previous version gone. -->
+                  <afterTransaction><file>${packages.sources}/control/postinst</file></afterTransaction>
+                  <beforeRemoval><file>${packages.sources}/control/prerm</file></beforeRemoval>
+                  <afterRemoval><file>${packages.sources}/control/postrm</file></afterRemoval>
+                  <entries>
+                    <entry>
+                      <name>/opt</name>
+                      <collect><from>${project.build.directory}/coffer-release</from><symbolicLinks>true</symbolicLinks></collect>
+                      <ruleset>executables</ruleset>
+                    </entry>
+                    <entry>
+                      <!-- These systems link /lib to /usr/lib. -->
+                      <name>/usr/lib/systemd/system</name>
+                      <collect><from>${packages.sources}/systemd</from></collect>
+                    </entry>
+                    <entry>
+                      <name>/usr/share</name>
+                      <collect>
+                        <from>${project.build.directory}/release/share</from>
+                        <directories>false</directories>
+                        <excludes><exclude>doc/**</exclude></excludes>
+                      </collect>
+                    </entry>
+                    <entry>
+                      <name>/usr/bin/coffer</name>
+                      <linkTo>/opt/coffer/bin/coffer</linkTo>
+                    </entry>
+                  </entries>
+                  <rulesets>
+                    <ruleset>
+                      <id>executables</id>
+                      <rules>
+                        <rule>
+                          <when><type>file</type><prefix>/opt/coffer/bin/</prefix></when>
+                          <mode>0755</mode>
+                        </rule>
+                        <rule>
+                          <when><type>file</type><prefix>/opt/coffer/runtime/bin/</prefix></when>
+                          <mode>0755</mode>
+                        </rule>
+                        <rule>
+                          <when><type>file</type><prefix>/opt/coffer/runtime/lib/jexec</prefix></when>
+                          <mode>0755</mode>
+                        </rule>
+                        <rule>
+                          <when><type>file</type><prefix>/opt/coffer/runtime/lib/jspawnhelper</prefix></when>
+                          <mode>0755</mode>
+                        </rule>
+                        <rule>
+                          <when><type>file</type><prefix>/opt/coffer/docker/invite</prefix></when>
+                          <mode>0755</mode>
+                        </rule>
+                        <rule>
+                          <when><type>file</type><prefix>/opt/coffer/docker/ready</prefix></when>
+                          <mode>0755</mode>
+                        </rule>
+                      </rules>
+                    </ruleset>
+                  </rulesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>${cyclonedx-plugin.version}</version>
+            <executions>
+              <execution>
+                <id>sbom</id>
+                <phase>${packages.phase}</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <includeProvidedScope>false</includeProvidedScope>
+                  <outputDirectory>${project.build.directory}/release</outputDirectory>
+                  <outputFormat>json</outputFormat>
+                  <skipAttach>true</skipAttach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- Not the exec plugin, because all steps of one plugin run together and this one must be the last. -->
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>${antrun-plugin.version}</version>
+            <executions>
+              <execution>
+                <id>offline-archive</id>
+                <phase>${packages.phase}</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <exec executable="${packages.sources}/make-offline-archive" failonerror="true">
+                      <arg file="${project.build.directory}"/>
+                      <arg file="${project.basedir}/../gateway/target/console-build/console/licenses.md"/>
+                    </exec>
+                  </target>
                 </configuration>
               </execution>
             </executions>

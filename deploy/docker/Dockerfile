@@ -4,14 +4,16 @@
 FROM debian:trixie-slim
 
 ADD coffer-release.tar.gz /opt/
-# Volumes take their owner from these directories.
+# Volumes take their owner and mode from these directories. Any other user id is in the group root unless it is given another.
 RUN groupadd --system --gid 990 coffer \
     && useradd --system --uid 990 --gid coffer --home-dir /data --shell /usr/sbin/nologin coffer \
     && mkdir -p /data /tokens \
-    && chown coffer:coffer /data /tokens
+    && chown coffer:root /data /tokens \
+    && chmod 775 /data /tokens
 
 ENV PATH=/opt/coffer/bin:/opt/coffer/docker:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-USER coffer
+# A number, so that Kubernetes can verify that it is not root.
+USER 990:990
 WORKDIR /data
 VOLUME ["/data"]
 STOPSIGNAL SIGTERM

@@ -4,6 +4,8 @@
   <id>release</id>
   <formats>
     <format>tar.gz</format>
+    <!-- The rpm is made from this one. -->
+    <format>dir</format>
   </formats>
   <baseDirectory>coffer</baseDirectory>
   <fileSets>
@@ -35,6 +37,14 @@
     <fileSet>
       <directory>${project.basedir}/prometheus</directory>
       <outputDirectory>prometheus</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/helm</directory>
+      <outputDirectory>helm</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/ansible</directory>
+      <outputDirectory>ansible</outputDirectory>
     </fileSet>
     <fileSet>
       <directory>${project.basedir}/docker</directory>

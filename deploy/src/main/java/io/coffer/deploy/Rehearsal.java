@@ -73,7 +73,7 @@ final class Rehearsal {
         bench(store);
         UsualTraffic.READS.send(url(store), "usual-traffic", ACCESS_KEY, SECRET_KEY, STORE_TRAFFIC);
         List<String> command = new ArrayList<>(tool);
-        command.addAll(List.of("admin", "--admin", "http://127.0.0.1:" + storeAdmin, "node", "list"));
+        command.addAll(List.of("admin", "--admin", "http://127.0.0.1:" + storeAdmin, "status"));
         if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
             throw new IOException("the tool failed");
         }

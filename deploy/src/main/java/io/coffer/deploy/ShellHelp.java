@@ -16,7 +16,9 @@ final class ShellHelp {
     public static void main(String[] args) {
         CommandLine coffer = Coffer.commands();
         System.out.print(
-                args[0].equals("completion") ? AutoComplete.bash("coffer", coffer) : head(args[1]) + sections(coffer));
+                args[0].equals("completion")
+                        ? AutoComplete.bash("coffer", coffer).replaceFirst("^#!.*\n", "")
+                        : head(args[1]) + sections(coffer));
     }
 
     private static String head(String date) {
