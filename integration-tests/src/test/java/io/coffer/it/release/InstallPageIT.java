@@ -4,40 +4,64 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
-import io.coffer.it.container.ContainerEngine;
 import io.coffer.rules.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.testcontainers.containers.Container.ExecResult;
-import org.testcontainers.containers.GenericContainer;
-import org.testcontainers.utility.MountableFile;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/deploy/install.md on a fresh machine, a container without Java. */
+/** Runs the commands of docs/deploy/install.md on a fresh machine that has systemd and no Java. */
 @OwnStore
 @Tag(Suite.RELEASE)
 class InstallPageIT {
-    private static final String BASE = "debian:trixie-slim";
-    private static final String BUILD = "./mvnw ";
+    private static final String READY = "/opt/coffer/docker/ready 127.0.0.1 9001 && stat -c %U /var/lib/coffer/server";
+
+    @TempDir
+    private Path temp;
+
+    @Test
+    void thePackageOfTheOfflineArchiveServes() throws Exception {
+        try (SystemdHost machine = machine("coffer-offline.tar")) {
+            run(machine, "Sites without a network", "Packages");
+            assertThat(machine.sh(READY)).isEqualTo("coffer\n");
+        }
+    }
 
     @Test
     void oneProcessRunsAsAService() throws Exception {
-        try (GenericContainer<?> machine = machine()) {
+        try (SystemdHost machine = machine("coffer-release.tar.gz")) {
             run(machine, "The release archive", "As services", "Everything in one process");
-            assertThat(sh(machine, "/opt/coffer/docker/ready 127.0.0.1 9001 && stat -c %U /var/lib/coffer/server"))
-                    .isEqualTo("coffer\n");
+            assertThat(machine.sh(READY)).isEqualTo("coffer\n");
+
+            // The units of earlier releases have no type.
+            machine.sh("""
+                    sed -i /^Type=/d /etc/systemd/system/coffer-server.service
+                    systemctl daemon-reload
+                    systemctl restart coffer-server
+                    """);
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(3))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> machine.attempt(READY).code() == 0);
         }
     }
 
     /** All roles on one host, with as many copies as that has room for. */
     @Test
     void aClusterRunsAsServices() throws Exception {
-        try (GenericContainer<?> machine = machine()) {
-            sh(machine, "echo COFFER_FOUNDING_PROTECTION=replica-1 > /run/coffer-metaserver.env");
+        try (SystemdHost machine = machine("coffer-release.tar.gz")) {
+            machine.sh("""
+                    echo 127.0.0.1 metaserver-1 >> /etc/hosts
+                    cd /etc/systemd/system
+                    mkdir coffer-metaserver.service.d
+                    printf '[Service]\\nEnvironment=COFFER_FOUNDING_PROTECTION=replica-1\\n' > coffer-metaserver.service.d/test.conf
+                    """);
             assertThat(run(machine, "The release archive", "As services", "A cluster"))
                     .containsPattern("ready +true")
                     .contains("metaserver-1", "dataserver-1", "gateway-1");
@@ -54,43 +78,23 @@ class InstallPageIT {
                 .allSatisfy(command -> assertThat(script.replace(" -q ", " ")).contains(command));
     }
 
-    private static GenericContainer<?> machine() throws IOException {
-        Path archive = Release.assumeArchive();
-        ContainerEngine.assumeImage(BASE);
-        GenericContainer<?> machine = new GenericContainer<>(BASE)
-                // The configuration files name the first metaserver so.
-                .withCreateContainerCmdModifier(command -> command.withHostName("metaserver-1"))
-                .withImagePullPolicy(image -> false)
-                .withWorkingDirectory("/root")
-                .withCopyToContainer(MountableFile.forHostPath(archive), "/root/coffer-release.tar.gz")
-                .withCopyToContainer(
-                        MountableFile.forClasspathResource("io/coffer/it/release/systemctl", 0755),
-                        "/usr/local/bin/systemctl")
-                .withCommand("sleep", "600");
-        machine.start();
+    private SystemdHost machine(String download) throws IOException, InterruptedException {
+        Path file = Release.assumeBuilt(download);
+        // The configuration files name the first metaserver so.
+        SystemdHost machine = SystemdHost.boot(temp, "metaserver-1");
+        machine.copy(file, download);
         return machine;
     }
 
     /** Runs the commands below these headings in one shell, as somebody would who follows the page. */
-    private static String run(GenericContainer<?> machine, String... headings)
-            throws IOException, InterruptedException {
-        StringBuilder script = new StringBuilder();
+    private static String run(SystemdHost machine, String... headings) throws IOException, InterruptedException {
+        List<String> script = new ArrayList<>();
         for (String heading : headings) {
             List<String> commands = commands(heading);
             assertThat(commands).as("commands below %s", heading).isNotEmpty();
-            commands.stream()
-                    .filter(command -> !command.startsWith(BUILD))
-                    .forEach(command -> script.append(command).append('\n'));
+            script.addAll(commands);
         }
-        return sh(machine, script.toString());
-    }
-
-    private static String sh(GenericContainer<?> machine, String script) throws IOException, InterruptedException {
-        ExecResult result = machine.execInContainer("sh", "-exc", script);
-        assertThat(result.getExitCode())
-                .as("%s\n%s", result.getStdout(), result.getStderr())
-                .isZero();
-        return result.getStdout();
+        return machine.sh(String.join("\n", script));
     }
 
     /** The indented lines between a heading and the next one. */
