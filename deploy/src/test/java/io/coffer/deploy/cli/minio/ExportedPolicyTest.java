@@ -6,7 +6,7 @@ import io.coffer.gateway.core.json.JsonReader;
 import org.junit.jupiter.api.Test;
 
 final class ExportedPolicyTest {
-    private final ImportReport report = new ImportReport();
+    private final ImportReport report = new ImportReport(_ -> {});
 
     private static ExportedPolicy withCondition(String keys) {
         return ExportedPolicy.ofIdentity(JsonReader.checkedTree("""
