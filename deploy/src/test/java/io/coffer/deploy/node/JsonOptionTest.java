@@ -8,8 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 
 final class JsonOptionTest {
     /** They write a log instead of a result. */
-    private static final Set<String> SERVERS =
-            Set.of(
+    private static final Set<String> SERVERS = Set.of(
             "coffer server",
             "coffer node",
             "coffer gateway",

@@ -161,7 +161,8 @@ final class RestartRoutesTest extends AdminFixture {
         assertThat(ask("host=h1").getLast()).startsWith("no volume of ec-2+1 would take writes");
         group.given()
                 .volume(new Volume(new VolumeId(2), 1, "replica-2", copies, Volume.State.OPEN, members.subList(1, 3)));
-        assertThat(ask("host=h1")).containsExactly("NOW", "new objects go to other volumes or to temporary copies meanwhile");
+        assertThat(ask("host=h1"))
+                .containsExactly("NOW", "new objects go to other volumes or to temporary copies meanwhile");
     }
 
     @Test
