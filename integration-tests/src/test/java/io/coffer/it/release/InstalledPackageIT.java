@@ -83,7 +83,7 @@ class InstalledPackageIT {
 
     private void assertNothingIsEnabledOrRunning() throws Exception {
         assertThat(host.sh("systemctl list-unit-files --no-legend 'coffer-*'").lines())
-                .hasSize(5)
+                .hasSize(6)
                 .allMatch(unit -> unit.matches("\\S+ +disabled .*"));
         assertThat(host.attempt("pgrep -a -u coffer").output()).isEmpty();
     }
