@@ -330,6 +330,7 @@
                   <description>The servers, the command line and the web console of Coffer, with a Java runtime.</description>
                   <attach>false</attach>
                   <evalHostname>false</evalHostname>
+                  <skipSigning>true</skipSigning>
                   <requires>
                     <require>/usr/sbin/useradd</require>
                     <require>libstdc++.so.6()(64bit)</require>
