@@ -140,10 +140,20 @@ final class RestartRoutesTest extends AdminFixture {
         assertThat(ask("host=h2")).containsExactly("WAIT", "volumes need a disk of d3, which has failed");
     }
 
+    /** Returns the scheme of its temporary copies. */
+    private ProtectionScheme useCodeThatNeedsEveryHost() {
+        scheme = "ec-2+1";
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.OWN.newest()));
+        ProtectionScheme copies = ProtectionScheme.parse("replica-2");
+        group.tell(new ProtectionCommand.CreatePolicy(
+                new ProtectionPolicy("coded", ProtectionScheme.parse(scheme), copies, 1000, null)));
+        return copies;
+    }
+
     @Test
     void aSchemeThatNeedsEveryHostNeverSparesOneButWaitsForTheOthersFirst() {
         hosts(3);
-        scheme = "ec-2+1";
+        useCodeThatNeedsEveryHost();
         assertThat(ask("host=h1"))
                 .startsWith("NEVER", "volumes of ec-2+1 have too few members elsewhere for their write quorum");
         stop("d3");
@@ -153,11 +163,7 @@ final class RestartRoutesTest extends AdminFixture {
     @Test
     void aCodeThatNeedsEveryHostSparesOneOnlyIfCopiesTakeTheWrites() {
         hosts(3);
-        scheme = "ec-2+1";
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.OWN.newest()));
-        ProtectionScheme copies = ProtectionScheme.parse("replica-2");
-        group.tell(new ProtectionCommand.CreatePolicy(
-                new ProtectionPolicy("coded", ProtectionScheme.parse(scheme), copies, 1000, null)));
+        ProtectionScheme copies = useCodeThatNeedsEveryHost();
         assertThat(ask("host=h1").getLast()).startsWith("no volume of ec-2+1 would take writes");
         group.given()
                 .volume(new Volume(new VolumeId(2), 1, "replica-2", copies, Volume.State.OPEN, members.subList(1, 3)));
