@@ -70,6 +70,7 @@
     <fileSet>
       <directory>${project.build.directory}/release/libraries</directory>
       <outputDirectory>lib</outputDirectory>
+      <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}/release/runtime</directory>
@@ -79,6 +80,7 @@
         <exclude>lib/jexec</exclude>
         <exclude>lib/jspawnhelper</exclude>
       </excludes>
+      <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}/release/runtime</directory>

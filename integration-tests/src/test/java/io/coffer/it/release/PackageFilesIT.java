@@ -15,8 +15,14 @@ import tools.jackson.databind.json.JsonMapper;
 /** The packages and the offline archive, as the tools of the distributions see them. */
 @Tag(Suite.RELEASE)
 class PackageFilesIT {
-    /** Debian's own packages must not do this, but a package with its own runtime in /opt does. */
-    private static final List<String> ACCEPTED_TAGS = List.of("dir-or-file-in-opt");
+    /** Debian's own packages must not do this, but a package that ships its runtime and libraries unchanged in /opt does. */
+    private static final List<String> ACCEPTED_TAGS = List.of(
+            "dir-or-file-in-opt",
+            "jar-not-in-usr-share",
+            "codeless-jar",
+            "unknown-java-class-version",
+            "embedded-library",
+            "unstripped-binary-or-object");
 
     @TempDir
     private Path temp;
