@@ -26,7 +26,7 @@ final class DeployRulesTest {
         "config, config",
         "declared, declared client",
         "hardware, hardware config",
-        "role, role config backup observe declared hardware",
+        "role, role config backup observe declared client hardware",
         "single, single role config backup observe",
         "node, node role config backup observe"
     })

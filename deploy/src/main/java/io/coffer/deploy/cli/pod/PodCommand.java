@@ -127,7 +127,7 @@ public final class PodCommand implements Callable<Integer> {
         System.out.println(name + (joined ? " is a member" : founds ? " founds the cluster" : " joins the cluster"));
     }
 
-    private String volumeId(FileSystem data) throws IOException {
+    String volumeId(FileSystem data) throws IOException {
         if (!data.exists(VOLUME_ID)) {
             byte[] id = new byte[ID_BYTES];
             random.nextBytes(id);
