@@ -54,7 +54,8 @@ class JobCommandIT {
                             .valueStream())
                     .filteredOn(job -> job.path("state").asString("").equals("INACTIVE"))
                     .extracting(job -> job.path("name").asString(""))
-                    .containsExactly("directory-sync", "group-membership", "node-watch");
+                    .containsExactly(
+                            "acme-watch", "alarm-delivery", "directory-sync", "group-membership", "node-watch");
             assertThat(InProcessAdmin.run(ROOT_KEY, "--admin", process.admin().toString(), "job", "list"))
                     .contains("EXPECTED END")
                     .containsPattern("(?m)^lifecycle +(IDLE|RUNNING) +[^- ]");
