@@ -106,7 +106,7 @@ final class YamlReader {
         }
         if (unseen != null) {
             String what = unseen.substring(unseen.indexOf(" has ") + 5);
-            throw new ConfigException(name + ":" + line + ": " + shown + " has " + what + "; type it anew");
+            throw new ConfigException(name + ":" + line + ": " + shown + " has " + what + "; type it again");
         }
         return text;
     }
