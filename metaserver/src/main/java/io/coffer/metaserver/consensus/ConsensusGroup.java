@@ -23,8 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
@@ -49,6 +47,7 @@ import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.LifeCycle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -341,7 +340,7 @@ public final class ConsensusGroup implements Proposer {
      * Takes a checkpoint of what is applied, unless the last one holds all of it, and purges the log before it. That is worth it without a
      * new checkpoint too: only closed segments of the log can be purged, and a start closes one. One thread at a time.
      */
-    void checkpoint() throws IOException, InterruptedException {
+    void checkpoint() throws IOException {
         // Until the others have taken this one in, Ratis hears of no checkpoint.
         if (!division.getInfo().getLifeCycleState().isRunning()) {
             return;
@@ -357,22 +356,27 @@ public final class ConsensusGroup implements Proposer {
         if (!taken && machine.checkpointIndex() < 0) {
             return;
         }
-        try {
-            if (taken) {
-                announceCheckpoint().get(ConsensusLimits.PURGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            }
+        if (taken) {
+            awaitPurging(announceCheckpoint());
+        }
+        // The installation of a checkpoint would drop a queued purge, whose segments would then stay before a gap in
+        // the log.
+        machine.whileOpen(() -> {
             long unneeded = Math.min(machine.purgeable(), machine.checkpointIndex() - kept);
             try (var _ = new HeldSegments(machine.logDirectory(), unneeded)) {
-                division.getRaftLog()
-                        .purge(unneeded)
-                        .get(ConsensusLimits.PURGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+                awaitPurging(division.getRaftLog().purge(unneeded));
             }
-        } catch (java.util.concurrent.ExecutionException | TimeoutException e) {
-            throw new IOException("the log of group " + group.value() + " was not purged", e);
-        }
+        });
         copies.checkpointTaken();
         machine.pruneCheckpoints(
                 alone ? ConsensusLimits.CHECKPOINTS_ALONE : ConsensusLimits.CHECKPOINTS_WITH_FOLLOWERS);
+    }
+
+    private void awaitPurging(CompletableFuture<?> step) throws IOException {
+        IOUtils.getFromFuture(
+                step,
+                () -> "purging the log of group " + group.value(),
+                RatisProperties.duration(ConsensusLimits.PURGE_TIMEOUT));
     }
 
     /** Makes a copy of the state in a new directory, with at least what was acknowledged before the call. The group goes on meanwhile. */

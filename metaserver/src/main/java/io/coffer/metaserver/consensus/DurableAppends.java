@@ -3,8 +3,6 @@ package io.coffer.metaserver.consensus;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,14 +10,19 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
  * Holds a follower's acknowledgement back until the entries are on its disk. When a leader repeats entries that still wait for their sync, Ratis
- * finds them in its cache and acknowledges them at once. It would also apply new entries while the disk still has those that they replace.
+ * finds them in its cache and acknowledges them at once. It would also apply new entries while the disk still has those that they replace,
+ * and drop the entries that wait for the disk when a checkpoint arrives.
  */
 final class DurableAppends {
     private static final Executor LATER = CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS);
@@ -28,6 +31,9 @@ final class DurableAppends {
 
     /** While an unfinished append truncates the log, the flush index still counts the replaced entries. */
     private final Set<Append> unfinished = ConcurrentHashMap.newKeySet();
+
+    /** The members that are installing a checkpoint, and take no entries meanwhile. */
+    private final Set<RaftServer.Division> installing = ConcurrentHashMap.newKeySet();
 
     /** @param overlaps whether the log may have entries at its indexes, which it would replace */
     private record Append(RaftServer.Division member, long term, boolean overlaps, CompletableFuture<Void> finished) {}
@@ -44,6 +50,9 @@ final class DurableAppends {
                     if (method.getName().equals("appendEntriesAsync")) {
                         return appends.append((AppendEntriesRequestProto) arguments[0]);
                     }
+                    if (method.getName().equals("installSnapshot")) {
+                        return appends.install((InstallSnapshotRequestProto) arguments[0]);
+                    }
                     try {
                         return method.invoke(server, arguments);
                     } catch (InvocationTargetException e) {
@@ -52,10 +61,35 @@ final class DurableAppends {
                 });
     }
 
-    private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto received) throws IOException {
-        RaftServer.Division member = server.getDivision(
-                ProtoUtils.toRaftGroupId(received.getServerRequest().getRaftGroupId()));
+    private RaftServer.Division member(RaftRpcRequestProto request) throws IOException {
+        return server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
+    }
 
+    /** Completes when the member's current appends have finished. */
+    private CompletableFuture<Void> finished(RaftServer.Division member) {
+        return CompletableFuture.allOf(unfinished.stream()
+                .filter(append -> append.member().equals(member))
+                .map(Append::finished)
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** A dropped append would never finish, and would hold back all later ones. {@link CheckpointReceiver} passes one part at a time. */
+    private InstallSnapshotReplyProto install(InstallSnapshotRequestProto part) throws IOException {
+        RaftServer.Division member = member(part.getServerRequest());
+        installing.add(member);
+        try {
+            IOUtils.getFromFuture(
+                    finished(member),
+                    () -> "the appends before a checkpoint",
+                    RatisProperties.duration(ConsensusLimits.TURN));
+            return server.installSnapshot(part);
+        } finally {
+            installing.remove(member);
+        }
+    }
+
+    private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto received) throws IOException {
+        RaftServer.Division member = member(received.getServerRequest());
         RaftLog log = member.getRaftLog();
         boolean overlaps = received.getEntriesCount() > 0
                 && (mayFollowAnotherLeader(member, received.getLeaderTerm())
@@ -77,19 +111,11 @@ final class DurableAppends {
         // A closed member never finishes its appends.
         unfinished.removeIf(append -> !append.member().getInfo().isAlive());
         CompletableFuture<AppendEntriesReplyProto> reply = begin(request, member, overlaps);
-        List<CompletableFuture<Void>> earlier = new ArrayList<>();
-        for (Append append : unfinished) {
-            if (append.member().equals(member)) {
-                earlier.add(append.finished());
-            }
-        }
-        return CompletableFuture.allOf(earlier.toArray(CompletableFuture<?>[]::new))
-                .thenCompose(_ -> reply)
-                .thenCompose(stored -> {
-                    CompletableFuture<AppendEntriesReplyProto> durable = new CompletableFuture<>();
-                    release(member, request.getLeaderTerm(), stored, durable);
-                    return durable;
-                });
+        return finished(member).thenCompose(_ -> reply).thenCompose(stored -> {
+            CompletableFuture<AppendEntriesReplyProto> durable = new CompletableFuture<>();
+            release(member, request.getLeaderTerm(), stored, durable);
+            return durable;
+        });
     }
 
     /** Whether another leader's entries can still reach the log. The term is read first, because it stops further appends of that leader. */
@@ -107,7 +133,10 @@ final class DurableAppends {
         unfinished.add(append);
         CompletableFuture<AppendEntriesReplyProto> reply;
         try {
-            reply = server.appendEntriesAsync(request);
+            // An installation that begins after this check waits for the append.
+            reply = installing.contains(member)
+                    ? CompletableFuture.failedFuture(new IOException("the member is installing a checkpoint"))
+                    : server.appendEntriesAsync(request);
         } catch (IOException | RuntimeException e) {
             reply = CompletableFuture.failedFuture(e);
         }
@@ -132,7 +161,6 @@ final class DurableAppends {
             return;
         }
         try {
-
             // The term is read last, because a later leader may have replaced the entries.
             long flushed = member.getRaftLog().getFlushIndex();
             long term = member.getInfo().getCurrentTerm();

@@ -35,6 +35,7 @@ import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.function.CheckedRunnable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,7 +72,7 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
     /** Held while a checkpoint is taken; before {@link #guard}. */
     private final ReentrantLock checkpointing = new ReentrantLock();
 
-    private @Nullable ReplicatedState state;
+    private volatile @Nullable ReplicatedState state;
 
     private volatile long timeMillis;
     private volatile Failures failures = Failures.UNKNOWN;
@@ -466,10 +467,15 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
     }
 
     void pruneCheckpoints(int keep) throws IOException {
+        whileOpen(() -> checkpoints.prune(keep, hasRoomToKeep() ? retention.checkpoints() : Set.of()));
+    }
+
+    /** Runs the work unless the state is closed. No received checkpoint is installed meanwhile. */
+    void whileOpen(CheckedRunnable<IOException> work) throws IOException {
         checkpointing.lock();
         try {
-            if (state() != null) {
-                checkpoints.prune(keep, hasRoomToKeep() ? retention.checkpoints() : Set.of());
+            if (state != null) {
+                work.run();
             }
         } finally {
             checkpointing.unlock();
@@ -490,15 +496,6 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
     /** Returns the retention of data for the other members while this one leads. */
     Retention retention() {
         return retention;
-    }
-
-    private @Nullable ReplicatedState state() {
-        long stamp = guard.readLock();
-        try {
-            return state;
-        } finally {
-            guard.unlockRead(stamp);
-        }
     }
 
     /**

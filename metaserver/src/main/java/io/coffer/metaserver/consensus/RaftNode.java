@@ -407,8 +407,6 @@ public final class RaftNode implements Closeable {
             LOG.warn("group {}: no checkpoint: {}", group.value(), e.getMessage());
         } catch (IOException e) {
             LOG.warn("group {}: no checkpoint; the log grows until the next one", group.value(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

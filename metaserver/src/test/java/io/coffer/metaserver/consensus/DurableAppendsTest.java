@@ -3,8 +3,10 @@ package io.coffer.metaserver.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -13,17 +15,25 @@ import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +45,7 @@ final class DurableAppendsTest {
 
     private final RaftGroupId group = RaftGroupId.randomId();
     private final CompletableFuture<Void> disk = new CompletableFuture<>();
+    private final CompletableFuture<Void> flushing = new CompletableFuture<>();
     private final CompletableFuture<Void> truncation = new CompletableFuture<>();
     private long term = 1;
     private long leaderCommit = -1;
@@ -134,6 +145,46 @@ final class DurableAppendsTest {
         }
     }
 
+    @Test
+    void entriesAreAcknowledgedAfterACheckpointThatArrivedWhileOthersWaitedForTheDisk() throws Exception {
+        try (RaftServer server = follower()) {
+            server.start();
+            RaftServer guarded = DurableAppends.of(server);
+            try {
+                guarded.appendEntriesAsync(entries(0).build());
+                flushing.get(1, TimeUnit.MINUTES);
+                guarded.appendEntriesAsync(entry(1));
+                disk.completeOnTimeout(null, 3, TimeUnit.SECONDS);
+
+                assertThat(guarded.installSnapshot(checkpoint(9)).getResult()).isEqualTo(InstallSnapshotResult.SUCCESS);
+                disk.complete(null);
+
+                assertThat(guarded.appendEntriesAsync(entry(10))
+                                .get(1, TimeUnit.MINUTES)
+                                .getMatchIndex())
+                        .isEqualTo(10);
+            } finally {
+                disk.complete(null);
+            }
+        }
+    }
+
+    private InstallSnapshotRequestProto checkpoint(long index) throws Exception {
+        InstallSnapshotRequestProto.Builder request = InstallSnapshotRequestProto.newBuilder()
+                .setServerRequest(request().getServerRequest())
+                .setLeaderTerm(term);
+        request.getSnapshotChunkBuilder()
+                .setRequestId("transfer")
+                .setTermIndex(TermIndex.valueOf(term, index).toProto())
+                .setDone(true)
+                .addFileChunksBuilder()
+                .setFilename("sm/" + SimpleStateMachineStorage.getSnapshotFileName(term, index))
+                .setFileDigest(
+                        ByteString.copyFrom(MessageDigest.getInstance("MD5").digest()))
+                .setDone(true);
+        return request.build();
+    }
+
     private static ManagedChannel connect(RaftServer server) {
         return NettyChannelBuilder.forAddress(
                         "127.0.0.1",
@@ -152,8 +203,27 @@ final class DurableAppendsTest {
                 .setProperties(properties)
                 .setParameters(new Parameters())
                 .setStateMachine(new BaseStateMachine() {
+                    private final SimpleStateMachineStorage checkpoints = new SimpleStateMachineStorage();
+
+                    @Override
+                    public void initialize(RaftServer server, RaftGroupId id, RaftStorage storage) throws IOException {
+                        super.initialize(server, id, storage);
+                        checkpoints.init(storage);
+                    }
+
+                    @Override
+                    public StateMachineStorage getStateMachineStorage() {
+                        return checkpoints;
+                    }
+
+                    @Override
+                    public LifeCycle.State getLifeCycleState() {
+                        return LifeCycle.State.PAUSED;
+                    }
+
                     @Override
                     public CompletableFuture<Void> flush(long index) {
+                        flushing.complete(null);
                         return disk;
                     }
 
