@@ -22,6 +22,7 @@ public final class Tool {
 
     private final String program;
     private final Duration limit;
+    private final int maxOutputBytes;
     private final Predicate<String> inherited;
 
     /** A process that waits for a broken device survives being killed. It gets no successor while it lives, so they cannot pile up. */
@@ -37,8 +38,13 @@ public final class Tool {
 
     /** @param inherited selects the environment variables that the program gets, by their names */
     public Tool(String program, Duration limit, Predicate<String> inherited) {
+        this(program, limit, MAX_OUTPUT_BYTES, inherited);
+    }
+
+    public Tool(String program, Duration limit, int maxOutputBytes, Predicate<String> inherited) {
         this.program = program;
         this.limit = limit;
+        this.maxOutputBytes = maxOutputBytes;
         this.inherited = inherited;
     }
 
@@ -95,8 +101,8 @@ public final class Tool {
             try (stream) {
                 byte[] piece = new byte[8192];
                 for (int count = stream.read(piece); count >= 0; count = stream.read(piece)) {
-                    if (bytes.size() + count > MAX_OUTPUT_BYTES) {
-                        throw new IOException("it is longer than " + MAX_OUTPUT_BYTES + " bytes");
+                    if (bytes.size() + count > maxOutputBytes) {
+                        throw new IOException("it is longer than " + maxOutputBytes + " bytes");
                     }
                     bytes.write(piece, 0, count);
                 }

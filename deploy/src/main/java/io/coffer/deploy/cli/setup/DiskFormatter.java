@@ -73,9 +73,10 @@ final class DiskFormatter {
                 .toList();
         for (Entry entry : entries) {
             if (entry.source.equals(own)) {
+                requireFree(entry.mountPoint, occupied, device);
                 return entry.mountPoint;
             }
-            if (names.contains(entry.source)) {
+            if (names.contains(entry.source) || names.contains(withoutLinks(entry.source))) {
                 throw new SetupException(
                         "the disk %s is not formatted, because %s mounts it at %s: remove that line first"
                                 .formatted(device.serial(), FSTAB, entry.mountPoint));
@@ -83,11 +84,31 @@ final class DiskFormatter {
         }
         for (int number = 1; ; number++) {
             Path candidate = machine.path(MOUNTS + "/" + number);
-            if (!occupied.contains(candidate)
-                    && entries.stream().noneMatch(entry -> entry.mountPoint.equals(candidate))
-                    && (Files.notExists(candidate) || DiskSurvey.isVacant(candidate))) {
+            if (entries.stream().noneMatch(entry -> entry.mountPoint.equals(candidate))
+                    && isFree(candidate, occupied)) {
                 return candidate;
             }
+        }
+    }
+
+    /** The device for a source in fstab that is one of the links of udev, or else the source itself. */
+    private String withoutLinks(String source) throws IOException {
+        String link = source.replaceFirst("^PARTUUID=", "/dev/disk/by-partuuid/")
+                .replaceFirst("^PARTLABEL=", "/dev/disk/by-partlabel/");
+        return link.startsWith("/dev/") && Files.exists(machine.path(link))
+                ? machine.path(link).toRealPath().toString()
+                : source;
+    }
+
+    private static boolean isFree(Path directory, Set<Path> occupied) throws IOException {
+        return !occupied.contains(directory) && (Files.notExists(directory) || DiskSurvey.isVacant(directory));
+    }
+
+    private static void requireFree(Path directory, Set<Path> occupied, BlockDevice device)
+            throws SetupException, IOException {
+        if (!isFree(directory, occupied)) {
+            throw new SetupException("the disk %s is left alone, because its mount point %s is in use or not empty"
+                    .formatted(device.serial(), directory));
         }
     }
 
@@ -101,6 +122,7 @@ final class DiskFormatter {
         if (use.isPresent()) {
             throw new SetupException("the disk " + serial + " is not formatted, because " + use.get());
         }
+        requireFree(directory, Set.of(), device);
         String uuid = uuid(device);
         if (action != DiskSurvey.Action.MOUNT) {
             format(device, uuid, action == DiskSurvey.Action.WIPE);
@@ -131,6 +153,10 @@ final class DiskFormatter {
             throw new SetupException("neither mkfs.xfs nor mkfs.ext4 is on the PATH: install xfsprogs");
         }
         if (wipe) {
+            // This opens the whole disk exclusively, and so fails if any partition is in use. lsblk does not show the
+            // mounts of containers, ZFS pools, or the further disks of a btrfs. Without a filter that excludes the
+            // partition table, even this trial would make the kernel drop the partitions and read them again.
+            programs.run("wipefs", "--all", "--no-act", "--types", "swap", device.path());
             for (BlockDevice part : device.tree().toList().reversed()) {
                 programs.run("wipefs", "--all", part.path());
             }

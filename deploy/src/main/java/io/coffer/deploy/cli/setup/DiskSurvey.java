@@ -25,6 +25,9 @@ final class DiskSurvey {
     /** Paths that need no quoting in a unit or in fstab. */
     private static final Pattern PLAIN_PATH = Pattern.compile("(/[A-Za-z0-9_.-]+)+");
 
+    /** The unit hides these. Its own temporary directories would take data, but are deleted whenever it stops. */
+    private static final List<String> HIDDEN = List.of("/tmp", "/var/tmp", "/home", "/root", "/run/user");
+
     enum Action {
         LEAVE,
         TAKE,
@@ -116,14 +119,19 @@ final class DiskSurvey {
         }
     }
 
-    private static List<Path> resolve(List<String> named) throws SetupException, IOException {
+    private List<Path> resolve(List<String> named) throws SetupException, IOException {
         List<Path> directories = new ArrayList<>();
         for (String name : named) {
             if (!Files.isDirectory(Path.of(name)) || name.isEmpty()) {
                 throw new SetupException(
                         "the disk '" + name + "' is not a directory: name its mount point, or use --format SERIAL");
             }
-            directories.add(Path.of(name).toRealPath());
+            Path directory = Path.of(name).toRealPath();
+            if (HIDDEN.stream().map(machine::path).anyMatch(directory::startsWith)) {
+                throw new SetupException("can't use %s: the service cannot see anything below %s"
+                        .formatted(directory, String.join(", ", HIDDEN)));
+            }
+            directories.add(directory);
         }
         return directories.stream().distinct().toList();
     }

@@ -1,22 +1,20 @@
 package io.coffer.deploy.cli.setup;
 
+import io.coffer.common.io.Tool;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** Runs the programs of the operating system, without a shell. */
 @FunctionalInterface
 interface Programs {
-    /** The exit code of a program that is not installed, as in a shell. */
-    int MISSING = 127;
+    /** The exit code of a program that is not installed, or that has exceeded a limit. */
+    int NO_RESULT = 127;
 
     /** Formatting a large disk is the slowest call. */
     Duration TIMEOUT = Duration.ofMinutes(15);
 
+    /** lsblk prints about 2 KiB for each device, partition and path. */
     int MAX_OUTPUT_BYTES = 16 << 20;
 
     record Result(int exitCode, String output, String errors) {}
@@ -33,36 +31,14 @@ interface Programs {
         return result.output.strip();
     }
 
+    /** The program gets no variable but {@code PATH}, so it sees no secret and prints in the C locale. */
     static Result execute(List<String> command) throws InterruptedException {
-        Process process;
         try {
-            ProcessBuilder builder = new ProcessBuilder(command);
-            builder.environment().put("LC_ALL", "C");
-            process = builder.start();
-            process.getOutputStream().close();
+            Tool.Output output = new Tool(command.getFirst(), TIMEOUT, MAX_OUTPUT_BYTES, "PATH"::equals)
+                    .run(command.subList(1, command.size()));
+            return new Result(output.exitCode(), output.text(), output.errors());
         } catch (IOException e) {
-            return new Result(MISSING, "", String.valueOf(e.getMessage()));
+            return new Result(NO_RESULT, "", String.valueOf(e.getMessage()));
         }
-        try {
-            CompletableFuture<String> output = read(process.getInputStream());
-            CompletableFuture<String> errors = read(process.getErrorStream());
-            return process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                    ? new Result(process.exitValue(), output.join(), errors.join())
-                    : new Result(1, "", "it did not end within " + TIMEOUT.toMinutes() + " minutes");
-        } finally {
-            process.destroy();
-        }
-    }
-
-    private static CompletableFuture<String> read(InputStream stream) {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    try (stream) {
-                        return new String(stream.readNBytes(MAX_OUTPUT_BYTES), StandardCharsets.UTF_8);
-                    } catch (IOException e) {
-                        return "";
-                    }
-                },
-                Thread::startVirtualThread);
     }
 }

@@ -47,6 +47,7 @@ final class FakeHost implements AutoCloseable {
     List<InetAddress> addresses = List.of(InetAddress.ofLiteral("127.0.0.1"));
     WallClock clock = WallClock.SYSTEM;
     Predicate<String> failing = _ -> false;
+    Runnable onQuestion = () -> {};
 
     /** Whether wipefs and mkfs really run. They only ever get files of this host. */
     boolean formatsImages;
@@ -167,6 +168,7 @@ final class FakeHost implements AutoCloseable {
     private Machine machine() {
         Machine.Terminal terminal = question -> {
             questions.add(question);
+            onQuestion.run();
             return replies.poll();
         };
         return new Machine(

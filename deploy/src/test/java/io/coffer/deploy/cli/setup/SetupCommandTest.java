@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The checks, the disks and the plan. No node starts: {@code systemctl enable} fails. */
 final class SetupCommandTest {
@@ -139,6 +141,16 @@ final class SetupCommandTest {
         host.device("USED").put("fstype", "ext4").put("uuid", "1234");
         host.device("TWIN");
         host.device("TWIN");
+        host.device("LOCKED").put("ro", true);
+        host.device("");
+        host.device("MEMBER")
+                .putArray("children")
+                .addObject()
+                .put("name", "/dev/mapper/mpatha")
+                .put("type", "mpath");
+        assertRefused("it is read-only", "--yes", "--wipe", "LOCKED");
+        assertRefused("no disk has the serial number ''", "--yes", "--wipe", "");
+        assertRefused("it is in use by /dev/mapper/mpatha", "--yes", "--wipe", "MEMBER");
         assertRefused("it is a system disk", "--yes", "--wipe", "SYSTEM");
         assertRefused("it is mounted at", "--yes", "--wipe", "MOUNTED");
         assertRefused("--wipe USED erases it", "--yes", "--format", "USED");
@@ -146,6 +158,83 @@ final class SetupCommandTest {
         assertRefused("no disk has the serial number 'sdb'", "--yes", "--format", "sdb");
         host.write("etc/fstab", "UUID=1234 /old ext4 defaults 0 2\n");
         assertRefused("remove that line first", "--yes", "--wipe", "USED");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/dev/disk/by-id/ata-USED-part1, by-id/ata-USED-part1",
+        "PARTUUID=12-01, by-partuuid/12-01",
+        "PARTLABEL=old, by-partlabel/old"
+    })
+    void aDiskThatFstabNamesThroughALinkIsNotWiped(String source, String link) throws IOException {
+        Path partition = host.write("dev/sdb1", "");
+        host.device("USED")
+                .putArray("children")
+                .addObject()
+                .put("name", partition.toString())
+                .put("type", "part");
+        Path path = host.root.resolve("dev/disk/" + link);
+        Files.createDirectories(path.getParent());
+        Files.createSymbolicLink(path, Path.of("../../sdb1"));
+        host.write("etc/fstab", source + " /old ext4 defaults 0 2\n");
+
+        assertRefused("remove that line first", "--yes", "--wipe", "USED");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tmp/disk", "var/tmp/disk", "home/anna/disk", "root/disk"})
+    void aDirectoryThatTheServiceCannotSeeIsRefused(String path) throws IOException {
+        Path disk = Files.createDirectories(host.root.resolve(path));
+
+        assertRefused("the service cannot see", "--yes", "--disk", disk.toString());
+    }
+
+    @Test
+    void aSerialNumberInAFileIsNotReadAsANumber() throws IOException {
+        List.of("0012", "12", "10", "1E3", "1000.0").forEach(host::device);
+        Path answers = host.write("answers.yaml", "listen: 127.0.0.1\nwipe: [0012, 1E3]\n");
+
+        JsonNode plan = host.setupByHand(withPorts("--dry-run", "--json", "--answers", answers.toString()))
+                .json();
+
+        assertThat(plan.path("disks").valueStream())
+                .as("%s", plan)
+                .filteredOn(disk -> disk.path("action").asString().equals("wipe"))
+                .extracting(disk -> disk.path("serial").asString())
+                .containsExactly("0012", "1E3");
+    }
+
+    private String[] withPorts(String... options) {
+        return Stream.concat(host.ports.entrySet().stream().map(port -> "--port=" + port), Stream.of(options))
+                .toArray(String[]::new);
+    }
+
+    @Test
+    void aDiskIsNotMountedOverAnotherOneAfterAnInterruptedRun() throws IOException {
+        host.device("NEW");
+        host.failing = command -> command.startsWith("mount");
+        assertThat(host.setup("--yes", "--format", "NEW").err()).contains("it broke");
+        host.commands.clear();
+        host.failing = command -> command.startsWith(ENABLE);
+        host.mounted("OTHER", "disks/1");
+
+        assertRefused("disks/1 is in use", "--yes", "--format", "NEW");
+    }
+
+    @Test
+    void whatChangesWhileTheOperatorReadsThePlanIsNoticed() throws IOException {
+        ObjectNode disk = host.device("USED").put("fstype", "ext4");
+
+        host.replies.add("y");
+        host.onQuestion = () -> disk.putArray("mountpoints").add("/mnt/rescue");
+        assertRefused("it is mounted at /mnt/rescue", "--wipe", "USED");
+
+        disk.remove("mountpoints");
+        host.replies.add("y");
+        host.onQuestion =
+                () -> assertThat(host.root.resolve("disks/1/photos").toFile().mkdirs())
+                        .isTrue();
+        assertRefused("disks/1 is in use", "--wipe", "USED");
     }
 
     @Test
@@ -156,8 +245,7 @@ final class SetupCommandTest {
         assertRefused("localhost (127.0.0.1) is not a network address of this host", "--yes", "--address", "localhost");
 
         host.replies.addAll(List.of("store-7", "", "198.51.100.1", "", "", "n"));
-        FakeHost.Run run = host.setupByHand(
-                host.ports.entrySet().stream().map(port -> "--port=" + port).toArray(String[]::new));
+        FakeHost.Run run = host.setupByHand(withPorts());
 
         assertThat(host.questions)
                 .hasSize(6)
