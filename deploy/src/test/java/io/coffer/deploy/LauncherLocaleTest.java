@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs both launchers with a script in the place of the JVM, which prints the encoding of its locale or its arguments. */
+/** Runs both launchers with a script in the place of the JVM, which prints the encoding of its locale, its umask or its arguments. */
 final class LauncherLocaleTest {
     @TempDir
     private Path home;
@@ -28,13 +28,7 @@ final class LauncherLocaleTest {
     })
     void withoutAUsableLocaleFileNamesAreUtf8(String source, String name, String variable, String value)
             throws Exception {
-        Path launcher = script(name, Files.readString(Path.of(source)));
-        script("runtime/bin/java", "#!/bin/sh\nlocale charmap\n");
-        script(".mvn/find-jdk", "#!/bin/sh\necho '" + home.resolve("runtime") + "'\n");
-        script("deploy/target/tool.options", "");
-        for (String directory : List.of("conf", "deploy/src/main/launcher")) {
-            script(directory + "/memory.sh", Files.readString(Path.of("src/main/launcher/memory.sh")));
-        }
+        Path launcher = launcher(source, name, "locale charmap");
         ProcessBuilder builder = new ProcessBuilder(launcher.toString()).redirectErrorStream(true);
         builder.environment().keySet().removeIf(key -> !key.equals("PATH"));
         builder.environment().put(variable, value);
@@ -43,6 +37,34 @@ final class LauncherLocaleTest {
         assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .isEqualTo("UTF-8\n");
         assertThat(process.waitFor()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "../coffer, coffer, server, 022, 0027",
+        "src/main/package/bin/coffer, bin/coffer, node, 022, 0027",
+        "src/main/package/bin/coffer, bin/coffer, restore, 077, 0077",
+        "src/main/package/bin/coffer, bin/coffer, admin, 022, 0022"
+    })
+    void otherUsersCannotReadWhatAServerWrites(String source, String name, String command, String before, String after)
+            throws Exception {
+        Path launcher = launcher(source, name, "umask");
+        Process process = new ProcessBuilder(
+                        "sh", "-c", "umask $1; exec \"$0\" $2", launcher.toString(), before, command)
+                .start();
+
+        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .isEqualTo(after + "\n");
+    }
+
+    private Path launcher(String source, String name, String java) throws IOException {
+        script("runtime/bin/java", "#!/bin/sh\n" + java + "\n");
+        script(".mvn/find-jdk", "#!/bin/sh\necho '" + home.resolve("runtime") + "'\n");
+        script("deploy/target/tool.options", "");
+        for (String directory : List.of("conf", "deploy/src/main/launcher")) {
+            script(directory + "/memory.sh", Files.readString(Path.of("src/main/launcher/memory.sh")));
+        }
+        return script(name, Files.readString(Path.of(source)));
     }
 
     @Test

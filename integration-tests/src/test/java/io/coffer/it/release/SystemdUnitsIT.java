@@ -48,7 +48,11 @@ class SystemdUnitsIT {
         Path units = Checkout.directory().resolve("deploy/src/main/package/systemd");
         for (String role : List.of("server", "node", "gateway", "metaserver", "dataserver")) {
             assertThat(Files.readAllLines(units.resolve("coffer-" + role + ".service")))
-                    .contains("SuccessExitStatus=143", "WorkingDirectory=/var/lib/coffer", "StateDirectory=coffer");
+                    .contains(
+                            "SuccessExitStatus=143",
+                            "WorkingDirectory=/var/lib/coffer",
+                            "StateDirectory=coffer",
+                            "StateDirectoryMode=0750");
         }
         for (String role : List.of("server", "node", "dataserver")) {
             assertThat(units.resolve("coffer-" + role + ".service")).content().contains("\nAfter=disks-1.mount ");
