@@ -3,6 +3,7 @@ package io.coffer.common.cluster;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.NodeId;
 import io.coffer.proto.metadata.ValueMessages;
+import java.util.regex.Pattern;
 
 /**
  * A server process of the cluster.
@@ -26,6 +27,9 @@ public record Node(
         State state,
         boolean draining,
         long maintenanceUntilMillis) {
+    /** The names that fit into host names, labels of metrics and file names. */
+    public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]{0,62}");
+
     /** The service that a node provides. */
     public enum Role {
         DATASERVER,

@@ -1,5 +1,6 @@
 package io.coffer.deploy.config;
 
+import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.FileSystem;
@@ -20,9 +21,6 @@ import java.util.regex.Pattern;
  */
 public record NodeConfig(
         String name, String location, String directory, List<HostPort> metaservers, String token, String tokenFile) {
-    /** What fits into host names, labels of metrics and file names. */
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]{0,62}");
-
     private static final Pattern LOCATION = Pattern.compile("[A-Za-z0-9._-]{1,63}(/[A-Za-z0-9._-]{1,63}){2}");
 
     public NodeConfig() {
@@ -44,7 +42,7 @@ public record NodeConfig(
     }
 
     static String checkName(String key, String name) {
-        if (!NAME.matcher(name).matches()) {
+        if (!Node.NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(key + " must have 1 to 63 letters, digits, '.' or '-': '" + name + "'");
         }
         return name;

@@ -189,7 +189,9 @@ public final class CallerRights implements ServerInterceptor {
             case REGISTER_NODE -> {
                 var node = command.getRegisterNode().getNode();
                 yield is(caller, node.getId())
-                        && node.getRole() == caller.role().toMessage();
+                        && node.getRole() == caller.role().toMessage()
+                        && (node.getName().isEmpty()
+                                || Node.NAME.matcher(node.getName()).matches());
             }
             case REGISTER_DISK ->
                 // Of a gateway for an operator who calls a disk lost.

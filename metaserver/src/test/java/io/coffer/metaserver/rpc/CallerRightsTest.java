@@ -286,6 +286,16 @@ final class CallerRightsTest {
     }
 
     @Test
+    void noNodeRegistersANameThatItsConfigurationWouldRefuse() {
+        for (String name : List.of("../node", "a\nb", "n".repeat(64))) {
+            assertThat(tell(role -> new NodeCommand.RegisterNode(
+                            new Node(self(role), role, name, "s/r/h", "h:1", "", Node.State.UP, false))))
+                    .as(name)
+                    .isEmpty();
+        }
+    }
+
+    @Test
     void nodesBeatForThemselves() {
         assertThat(allowed(role -> metadata(role)
                         .heartbeat(HeartbeatRequest.newBuilder()
