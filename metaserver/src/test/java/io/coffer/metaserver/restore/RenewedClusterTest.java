@@ -2,6 +2,7 @@ package io.coffer.metaserver.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
@@ -22,6 +23,19 @@ class RenewedClusterTest extends RestoreFixture {
         assertThat(restored.store(GroupId.SYSTEM)
                         .begin()
                         .get(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.VERIFICATION)))
+                .isNull();
+    }
+
+    @Test
+    void noJoinTokenIsRestoredBecauseItMayHaveBeenWithdrawnOrUsedSince() throws Exception {
+        try (TestGroup system = openSystem()) {
+            system.tell(new ClusterCommand.CreateToken(
+                    "line", Node.Role.METASERVER, ByteBuffer.allocate(32), Long.MAX_VALUE, true));
+        }
+
+        restore();
+
+        assertThat(restored.store(GroupId.SYSTEM).begin().get(ClusterRows.TOKENS, ClusterRows.token("line")))
                 .isNull();
     }
 }
