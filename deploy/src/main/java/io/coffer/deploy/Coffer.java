@@ -74,6 +74,9 @@ public final class Coffer implements Callable<Integer> {
 
     static CommandLine commands(String... args) {
         CommandLine coffer = new CommandLine(new Coffer());
+        if (List.of(args).equals(List.of("--version"))) {
+            return coffer;
+        }
         if (args.length > 0 && args[0].equals("admin")) {
             return coffer.addSubcommand(new AdminCommand().commandLine(Arrays.copyOfRange(args, 1, args.length)));
         }

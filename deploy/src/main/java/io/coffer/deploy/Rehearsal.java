@@ -25,7 +25,7 @@ import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 
 /**
- * A small cluster and a one-process store within this one process, under a little load. A JVM that watches it learns which classes
+ * A small cluster and two one-process stores within this one process, under a little load. A JVM that watches it learns which classes
  * servers use and how the busy methods behave. From that, {@code deploy/src/main/launcher/train} makes the cache from which they start.
  * It is never part of a server.
  */
@@ -65,19 +65,31 @@ final class Rehearsal {
     }
 
     private void run(Duration clusterTraffic, List<String> tool) throws Exception {
-
         int store = freePort();
         int storeAdmin = freePort();
         serve("server", path + "/store", "--s3", "127.0.0.1:" + store, "--admin", "127.0.0.1:" + storeAdmin);
         awaitReady(storeAdmin);
         bench(store);
         UsualTraffic.READS.send(url(store), "usual-traffic", ACCESS_KEY, SECRET_KEY, STORE_TRAFFIC);
+        askOverTls(tool);
+        cluster(clusterTraffic);
+    }
+
+    /** The hosts of {@code coffer setup} serve TLS, whose classes take a tool longer to load than all others. */
+    private void askOverTls(List<String> tool) throws IOException, InterruptedException {
+        int admin = freePort();
+        String config = "tls.enabled: true\n" + address("s3.address", freePort()) + address("admin.address", admin);
+        directory.replace("tls.yaml", config.getBytes(StandardCharsets.UTF_8));
+        serve("server", path + "/tls", "--config", path + "/tls.yaml");
+        String[] status = {
+            "admin", "--admin", "https://127.0.0.1:" + admin, "--ca", path + "/tls/keys/certificate.pem", "status"
+        };
+        await("the store with TLS answers", () -> Coffer.run(status) == 0);
         List<String> command = new ArrayList<>(tool);
-        command.addAll(List.of("admin", "--admin", "http://127.0.0.1:" + storeAdmin, "status"));
+        command.addAll(List.of(status));
         if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
             throw new IOException("the tool failed");
         }
-        cluster(clusterTraffic);
     }
 
     /** Starts four nodes, and sends coded and replicated objects through all their gateways. */

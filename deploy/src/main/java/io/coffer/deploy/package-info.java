@@ -1,5 +1,5 @@
 /**
- * The entry point of the {@code coffer} command, and the training run for its start-up cache.
+ * The entry point of the {@code coffer} command, and the programs that prepare its start-up cache.
  *
  * <p>May use: picocli, Jackson.
  */

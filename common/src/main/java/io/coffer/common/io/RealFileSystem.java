@@ -95,7 +95,11 @@ public final class RealFileSystem implements FileSystem {
         return Optional.empty();
     }
 
-    /** The same without system calls of our own, as on systems that aren't Linux. */
+    /** The same without our own system calls, as on systems other than Linux. A short command saves the time for linking them. */
+    public static RealFileSystem portable(String directory) {
+        return portable(Path.of(directory));
+    }
+
     static RealFileSystem portable(Path directory) {
         return new RealFileSystem(directory.toAbsolutePath().normalize(), Optional.empty(), total -> 0, () -> 1);
     }

@@ -90,8 +90,7 @@ public final class StoreClient implements AutoCloseable {
         Secret secret = Secret.of(target.secretKey());
         this.s3Signer = new RequestSigner(target.accessKey(), secret, target.region(), "s3");
         this.adminSigner = new RequestSigner(target.accessKey(), secret, "", "s3");
-        this.apiSigner = new RequestSigner(
-                target.accessKey(), secret, target.region(), AdminService.SIGNING_SERVICES.getFirst());
+        this.apiSigner = new RequestSigner(target.accessKey(), secret, target.region(), AdminService.SIGNING_SERVICE);
         this.http = new PooledClient(target.trust(), CONNECT_TIMEOUT);
     }
 

@@ -126,7 +126,7 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
     public static Optional<RootCredentials> keptIn(String directory) throws StartException {
         File keys = new File(directory, KEYS);
         try {
-            return read(RealFileSystem.at(keys.getPath()));
+            return read(RealFileSystem.portable(keys.getPath()));
         } catch (IOException e) {
             throw new StartException("can't read " + new File(keys, FILE) + ": " + e.getMessage(), e);
         }

@@ -170,7 +170,11 @@ class InstalledPackageIT {
     void theClassCachesFitAndTheCompletionWorks() throws Exception {
         String strict = "COFFER_JAVA_OPTS='-XX:AOTMode=on -Xlog:class+load' coffer ";
         assertThat(host.sh(strict + "node --help")).contains("RemoteChunkWriter source: shared objects file");
-        assertThat(host.sh(strict + "admin --help")).contains("AdminClient source: shared objects file");
+        assertThat(host.sh(strict + "admin --help"))
+                .contains(
+                        "AdminClient source: shared objects file",
+                        "picocli.CommandLine source: shared objects file",
+                        "sun.security.ssl.SSLEngineImpl source: shared objects file");
 
         assertThat(host.sh("""
                         set +e

@@ -54,8 +54,8 @@ public final class AdminClient implements AutoCloseable {
 
     AdminClient(URI server, AdminCredentials key, Trust trust, InstantSource clock) {
         this.server = server;
-        this.signer = new RequestSigner(
-                key.accessKey(), Secret.of(key.secretKey()), REGION, AdminService.SIGNING_SERVICES.getFirst());
+        this.signer =
+                new RequestSigner(key.accessKey(), Secret.of(key.secretKey()), REGION, AdminService.SIGNING_SERVICE);
         this.sessionToken = key.sessionToken();
         this.clock = clock;
         this.http = new PooledClient(trust, CONNECT_TIMEOUT);

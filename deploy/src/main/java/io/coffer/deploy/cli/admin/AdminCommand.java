@@ -377,7 +377,8 @@ public final class AdminCommand implements Callable<Integer> {
         }
         File file = new File(trusted).getAbsoluteFile();
         try {
-            byte[] pem = SavedText.toUtf8(RealFileSystem.at(file.getParent()).readSmall(file.getName(), MAX_PEM_BYTES));
+            byte[] pem = SavedText.toUtf8(
+                    RealFileSystem.portable(file.getParent()).readSmall(file.getName(), MAX_PEM_BYTES));
             return Trust.ofPem(pem);
         } catch (IOException | GeneralSecurityException e) {
             throw new AdminFailure("can't read certificates from " + trusted + ": " + e.getMessage());

@@ -31,7 +31,7 @@ public record HostDefaults(String address, String ca, String keyDirectory) {
         Properties values = new Properties();
         try {
             values.load(new StringReader(SavedText.decodeLeniently(
-                    RealFileSystem.at(directory.getPath()).readSmall(FILE, MAX_BYTES))));
+                    RealFileSystem.portable(directory.getPath()).readSmall(FILE, MAX_BYTES))));
         } catch (IOException | IllegalArgumentException e) {
             throw new IllegalStateException("can't read " + new File(directory, FILE) + ": " + e.getMessage(), e);
         }

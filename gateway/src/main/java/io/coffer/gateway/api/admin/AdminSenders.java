@@ -69,7 +69,7 @@ record AdminSenders(AdminParts parts) {
         if (Authenticator.serviceInHeader(request).equals("s3")
                 && parts.hosts().names().match(request.headers().first("host")).bucket() != null) {
             throw AdminException.denied("this request is signed for the service s3 and the host name of a bucket:"
-                    + " sign it for the service " + AdminService.SIGNING_SERVICES.getFirst());
+                    + " sign it for the service " + AdminService.SIGNING_SERVICE);
         }
     }
 }

@@ -54,7 +54,10 @@ public final class AdminService implements ExchangeHandler {
     private static final Logger LOG = LoggerFactory.getLogger(AdminService.class);
 
     /** Names of the credential scope that the authenticator must accept; the first is preferred. */
-    public static final List<String> SIGNING_SERVICES = List.of("coffer-admin", "s3");
+    public static final List<String> SIGNING_SERVICES = List.of(AdminService.SIGNING_SERVICE, "s3");
+
+    /** A constant, so that a client can use it without initialising this class and its log. */
+    public static final String SIGNING_SERVICE = "coffer-admin";
 
     private static final int MAX_BODY_BYTES = 64 * 1024;
 
