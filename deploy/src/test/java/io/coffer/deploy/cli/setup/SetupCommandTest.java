@@ -238,6 +238,51 @@ final class SetupCommandTest {
     }
 
     @Test
+    void aPathThatNeedsQuotingAndTheRemainsOfANodeAreRefused() throws IOException {
+        Path disk = Files.createDirectory(host.root.resolve("a\"\nUser=root"));
+        assertRefused("its path has other characters", "--yes", "--disk", disk.toString());
+
+        host.device("USED").put("fstype", "xfs");
+        host.write("var/lib/coffer/dataserver/keys/node.pem", "");
+        assertRefused("belongs to a node of a cluster", "--yes", "--wipe", "USED");
+    }
+
+    @Test
+    void neitherAPartOfASystemDiskNorTheMountPointOfAnAbsentDiskIsTaken() throws IOException {
+        host.device("BOOT")
+                .putArray("mountpoints")
+                .add("/boot")
+                .add(Files.createDirectories(host.root.resolve("disks/1")).toString());
+        assertRefused("no disk can be taken", "--yes");
+
+        host.device("NEW");
+        host.write("etc/fstab", "UUID=1234 " + host.root + "/disks/2 xfs nofail 0 0\n");
+        assertThat(host.setup("--dry-run", "--format", "NEW").out()).contains(host.root + "/disks/3");
+    }
+
+    @Test
+    void aDiskWithDataIsNotMistakenForTheWorkOfAnInterruptedRun() throws IOException {
+        host.device("NEW");
+        host.failing = command -> command.startsWith("mount");
+        assertThat(host.setup("--yes", "--format", "NEW").err()).contains("it broke");
+        host.commands.clear();
+
+        host.write("etc/machine-id", "reinstalled");
+        assertRefused("it was formatted for a Coffer cluster", "--yes", "--format", "NEW");
+
+        host.write("etc/machine-id", "store-1");
+        host.failing = command -> {
+            if (command.startsWith("mount")) {
+                assertThat(host.root.resolve("disks/1/volumes").toFile().mkdir())
+                        .isTrue();
+            }
+            return command.startsWith(ENABLE);
+        };
+        assertThat(host.setup("--yes", "--format", "NEW").err()).contains("it is not empty");
+        assertThat(host.root.resolve("etc/coffer")).doesNotExist();
+    }
+
+    @Test
     void betweenTwoAddressesTheOperatorChooses() throws IOException {
         host.mounted("EMPTY", "disks/1");
         host.addresses = List.of(InetAddress.ofLiteral("192.0.2.1"), InetAddress.ofLiteral("198.51.100.1"));
