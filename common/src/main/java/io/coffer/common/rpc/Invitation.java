@@ -1,6 +1,9 @@
 package io.coffer.common.rpc;
 
+import io.coffer.common.seal.Sealer;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
@@ -65,6 +68,30 @@ public final class Invitation {
     public String text() {
         Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
         return id + "." + base64.encodeToString(secret) + "." + base64.encodeToString(fingerprint);
+    }
+
+    /** The text for a connection without TLS. Only the holders of the secret key can read it or make another. */
+    public String sealed(String secretKey, String recipient, SecureRandom random) {
+        ByteBuffer sealed = sealer(secretKey, random).seal(recipient, text().getBytes(StandardCharsets.UTF_8));
+        return StandardCharsets.US_ASCII
+                .decode(Base64.getUrlEncoder().encode(sealed))
+                .toString();
+    }
+
+    /** @throws GeneralSecurityException unless the text was {@link #sealed} with this secret key for this recipient */
+    public static Invitation open(String sealed, String secretKey, String recipient, SecureRandom random)
+            throws GeneralSecurityException {
+        try {
+            byte[] text = sealer(secretKey, random)
+                    .open(recipient, ByteBuffer.wrap(Base64.getUrlDecoder().decode(sealed)));
+            return parse(new String(text, StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException e) {
+            throw new GeneralSecurityException("not a sealed join token", e);
+        }
+    }
+
+    private static Sealer sealer(String secretKey, SecureRandom random) {
+        return new Sealer(sha256(("join token:" + secretKey).getBytes(StandardCharsets.UTF_8)), random);
     }
 
     public String id() {

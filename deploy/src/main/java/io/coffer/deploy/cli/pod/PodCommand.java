@@ -2,6 +2,7 @@ package io.coffer.deploy.cli.pod;
 
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.deploy.cli.admin.AdminClient;
 import io.coffer.deploy.cli.admin.AdminFailure;
@@ -15,6 +16,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -147,7 +149,12 @@ public final class PodCommand implements Callable<Integer> {
         }
     }
 
-    /** Waits without a limit, because the pod can do nothing else. Each reason is printed once. */
+    /**
+     * Waits without a limit, because the pod can do nothing else. Each reason is printed once.
+     *
+     * <p>The call has no TLS, and a peer's former address may belong to a stranger by now. So the token is sealed: whoever reads or repeats the call
+     * learns nothing, and nobody can answer with the token of another cluster.
+     */
     private String awaitToken(RootCredentials root) throws InterruptedException {
         Set<String> told = new HashSet<>();
         while (true) {
@@ -156,9 +163,17 @@ public final class PodCommand implements Callable<Integer> {
                         "http://" + peer + ":" + defaults.admin().address().port());
                 try (AdminClient client = new AdminClient(
                         admin, root.accessKey(), root.secretKey(), Trust.SYSTEM, InstantSource.system())) {
-                    return client.post(Map.of("role", "metaserver", "ttl", TOKEN_LIFE), "tokens")
+                    String sealed = client.post(
+                                    Map.of("role", "metaserver", "ttl", TOKEN_LIFE, "sealFor", name), "tokens")
                             .path("token")
-                            .asString();
+                            .asString("");
+                    return Invitation.open(sealed, root.secretKey(), name, random)
+                            .text();
+                } catch (GeneralSecurityException e) {
+                    if (told.add(peer)) {
+                        System.err.println("Waiting for a join token: the answer of " + admin
+                                + " is not sealed with the root key");
+                    }
                 } catch (AdminFailure e) {
                     if (told.add(peer + " " + e.code())) {
                         System.err.println("Waiting for a join token: " + e.getMessage());

@@ -29,6 +29,8 @@ import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MetadataCall;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -309,6 +311,29 @@ final class AdminServiceTest extends AdminFixture {
         authority = Optional.of(new TestAuthority().authority().certificate());
         refused(run("POST", "/v1/tokens", body), 400, "InvalidArgument");
         assertThat(group.ask(new ClusterQuery.ListTokens()).tokens()).isEmpty();
+    }
+
+    @Test
+    void aSealedTokenOpensOnlyWithTheCallersSecretKey() throws Exception {
+        authority = Optional.of(new TestAuthority().authority().certificate());
+        SecureRandom random = new SecureRandom();
+        String sealed = ok("POST", "/v1/tokens", "{\"role\":\"metaserver\",\"sealFor\":\"pod-1\"}")
+                .get("token")
+                .asString();
+
+        assertThatThrownBy(() -> Invitation.parse(sealed)).isInstanceOf(IllegalArgumentException.class);
+        Invitation opened = Invitation.open(sealed, ROOT_SECRET, "pod-1", random);
+        assertThat(group.ask(new ClusterQuery.ListTokens()).tokens().getFirst().secretHash())
+                .isEqualTo(ByteBuffer.wrap(opened.secretHash()));
+        for (String other : List.of(
+                opened.text(),
+                "",
+                opened.sealed("another secret", "pod-1", random),
+                opened.sealed(ROOT_SECRET, "pod-2", random))) {
+            assertThatThrownBy(() -> Invitation.open(other, ROOT_SECRET, "pod-1", random))
+                    .isInstanceOf(GeneralSecurityException.class);
+        }
+        refused(run("POST", "/v1/tokens", "{\"role\":\"host\",\"sealFor\":\"pod-1\"}"), 400, "InvalidArgument");
     }
 
     @Test

@@ -123,7 +123,10 @@ public final class ClusterRoutes {
                                                 "role",
                                                 "gateway, metaserver or dataserver, or host for the line of coffer join.")
                                         .needed(),
-                                Field.name("ttl", "How long it is valid, from 1 min to 30 d. Default: 1 h."))
+                                Field.name("ttl", "How long it is valid, from 1 min to 30 d. Default: 1 h."),
+                                Field.name(
+                                        "sealFor",
+                                        "The name of a pod of the Helm chart. The token is then sealed for it with the caller's secret key."))
                         .lenient()
                         .answers(ClusterJson.CreatedToken.class, tokens::create),
                 route(

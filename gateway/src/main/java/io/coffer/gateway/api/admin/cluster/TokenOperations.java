@@ -9,6 +9,7 @@ import io.coffer.common.metadata.cluster.JoinToken;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.JoinLine;
 import io.coffer.common.unit.Durations;
+import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -36,12 +37,14 @@ final class TokenOperations {
     private static final int METASERVERS_IN_LINE = 3;
 
     private final MetadataService metadata;
+    private final Authenticator authenticator;
     private final Supplier<Optional<X509Certificate>> authority;
     private final InstantSource clock;
     private final SecureRandom random;
 
     TokenOperations(AdminParts parts) {
         this.metadata = parts.metadata();
+        this.authenticator = parts.authenticator();
         this.authority = parts.authority();
         this.clock = parts.clock();
         this.random = parts.secrets();
@@ -51,6 +54,10 @@ final class TokenOperations {
         String named = request.required("role");
         boolean forHosts = named.equals(ClusterJson.HOST_ROLE);
         Node.Role role = forHosts ? Node.Role.METASERVER : role(named);
+        String recipient = request.optional("sealFor");
+        if (forHosts && !recipient.isEmpty()) {
+            throw AdminException.invalid("only the token of one node can be sealed");
+        }
         Instant expires = clock.instant().plus(ttl(request.optional("ttl")));
         X509Certificate issuer = authority
                 .get()
@@ -59,11 +66,13 @@ final class TokenOperations {
                         "OneProcess",
                         "this store is one process and has no certificate authority: nothing can join"));
         Invitation invitation = Invitation.make(issuer, random);
+        String text = recipient.isEmpty()
+                ? invitation.text()
+                : invitation.sealed(authenticator.secretOf(request.signed()), recipient, random);
         String line = forHosts ? new JoinLine(metaservers(), invitation).text() : "";
         metadata.submit(new ClusterCommand.CreateToken(
                 invitation.id(), role, ByteBuffer.wrap(invitation.secretHash()), expires.toEpochMilli(), forHosts));
-        return new ClusterJson.CreatedToken(
-                invitation.text(), invitation.id(), named, Times.text(expires.toEpochMilli()), line);
+        return new ClusterJson.CreatedToken(text, invitation.id(), named, Times.text(expires.toEpochMilli()), line);
     }
 
     private List<HostPort> metaservers() throws AdminException, RefusedException, RequestException {
