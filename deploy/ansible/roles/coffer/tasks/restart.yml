@@ -49,12 +49,14 @@
         name: coffer-node
         state: restarted
 
-# A new cluster has no volumes until further hosts have joined.
+# A new cluster has no volumes until further hosts have joined, and a host that was only started may need those that come after it.
+# A gateway that cannot apply the declared state counts as up, so a repeated run must not pass it and restart the next one.
 - name: Wait until the host is ready
   ansible.builtin.command: systemctl show --value --property StatusText coffer-node
-  when: coffer_stale.stdout | length > 0
   register: coffer_status
   changed_when: false
-  until: coffer_status.stdout is match('ready|.*no volumes')
+  until: >-
+    coffer_status.stdout is match('ready|.*no volumes')
+    or (coffer_stale.stdout | length == 0 and coffer_status.stdout is match('waiting for other hosts: (?!the declared state)'))
   delay: 2
   retries: "{{ coffer_wait_seconds | int // 2 }}"
