@@ -92,8 +92,7 @@ final class CredentialItems {
                     : Finding.set(
                             "",
                             "for " + holder,
-                            () -> Store.require(
-                                    store.s3(account).sealed("PUT", "add-service-account", Map.of(), fields)));
+                            () -> store.changeKey(account, "PUT", "add-service-account", Map.of(), fields));
         }));
         items.add(new Item(
                 "secret of " + item.name(),
@@ -140,11 +139,11 @@ final class CredentialItems {
         return Finding.set(
                 "the present secret",
                 "the declared secret",
-                () -> Store.require(store.s3(account)
-                        .sealed(
-                                "POST",
-                                "update-service-account",
-                                Map.of("accessKey", id),
-                                Map.of("newSecretKey", secret))));
+                () -> store.changeKey(
+                        account,
+                        "POST",
+                        "update-service-account",
+                        Map.of("accessKey", id),
+                        Map.of("newSecretKey", secret)));
     }
 }

@@ -1,6 +1,7 @@
 package io.coffer.deploy.declared;
 
 import io.coffer.common.metadata.identity.OperatorRole;
+import io.coffer.common.unit.Durations;
 import io.coffer.deploy.client.StoreClient;
 import java.io.IOException;
 import java.net.URI;
@@ -16,13 +17,12 @@ import tools.jackson.databind.node.MissingNode;
 
 /**
  * The store that a file is applied to. An operator's role gives no rights in S3, so an operator works in an account with a key that is made for this
- * run. The key is deleted at the end, or by a later run if this one is killed. It has no expiry, because a key with one may not create keys of
- * the account. Used by one thread.
+ * run. The key is deleted at the end. If the run is killed, the key expires, and a later run deletes it. Used by one thread.
  */
 public final class Store implements AutoCloseable {
     private static final String KEY_DESCRIPTION = "Made for one run that applies declared state";
 
-    /** A younger key may belong to a run that is under way. */
+    /** The life of a key. A younger one may belong to a run that is under way. */
     private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
 
     private static final int FORBIDDEN = 403;
@@ -177,15 +177,35 @@ public final class Store implements AutoCloseable {
         StoreClient client = byAccount.get(account);
         if (client == null) {
             StoreClient.Target own = target.at(requireS3());
-            boolean isOwn = account.equals(ownAccount())
-                    && (!isOperator() || caller.path("user").asString("").isEmpty());
-            client = new StoreClient(isOwn ? own : withNewKey(own, account));
+            client = new StoreClient(
+                    usesOwnKey(account) ? own : withNewKey(own, account, Durations.print(ABANDONED_AFTER)));
             byAccount.put(account, client);
         }
         return client;
     }
 
-    private StoreClient.Target withNewKey(StoreClient.Target address, String account) throws IOException {
+    /** Creates or changes a key of an account. A key that expires may not do that, so an operator's key for it lasts only for this call. */
+    void changeKey(String account, String method, String call, Map<String, String> query, Object document)
+            throws IOException {
+        if (usesOwnKey(account)) {
+            require(s3(account).sealed(method, call, query, document));
+            return;
+        }
+        // The account may have room for only one more key.
+        deleteKeys();
+        try (StoreClient client = new StoreClient(withNewKey(target.at(requireS3()), account, ""))) {
+            require(client.sealed(method, call, query, document));
+        }
+        deleteKeys();
+    }
+
+    private boolean usesOwnKey(String account) {
+        return account.equals(ownAccount())
+                && (!isOperator() || caller.path("user").asString("").isEmpty());
+    }
+
+    /** @param life empty for a key that does not expire */
+    private StoreClient.Target withNewKey(StoreClient.Target address, String account, String life) throws IOException {
         for (JsonNode key : list("keys", Map.of("account", account))) {
             if (key.path("description").asString("").equals(KEY_DESCRIPTION)
                     && Instant.parse(key.path("created").asString(""))
@@ -194,8 +214,11 @@ public final class Store implements AutoCloseable {
                 madeKeys.add(key.path("accessKey").asString(""));
             }
         }
-        JsonNode key = admin.json(require(
-                admin.api("POST", "keys", Map.of(), Map.of("account", account, "description", KEY_DESCRIPTION))));
+        JsonNode key = admin.json(require(admin.api(
+                "POST",
+                "keys",
+                Map.of(),
+                Map.of("account", account, "description", KEY_DESCRIPTION, "expires", life))));
         madeKeys.add(key.path("accessKey").asString(""));
         return address.withKey(madeKeys.getLast(), key.path("secretKey").asString(""));
     }

@@ -19,7 +19,9 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -220,6 +222,29 @@ final class ApplyCommandTest {
             plan.apply(_ -> {});
         }
         assertThat(json("key", "list", "--account", "waiting")).isEmpty();
+    }
+
+    @Test
+    void betweenTwoChangesARunHasOnlyKeysThatExpire() throws IOException {
+        Path file = Files.writeString(directory.resolve("killed.yaml"), """
+                accounts:
+                - name: killed
+                  buckets: [{name: killed-one}, {name: killed-two}]
+                  keys: [{access-key: KILLED1, secret: hush-killed}, {access-key: KILLED2, secret: hush-killed}]
+                """);
+        List<JsonNode> seen = new ArrayList<>();
+        try (Store store = new Store(
+                new StoreClient.Target(server.admin(), "us-east-1", "ROOTKEY", "root-secret", "", Trust.SYSTEM),
+                Optional.of(server.s3()))) {
+            StateFile.read(file.toString(), Map.of())
+                    .plan(store, false, _ -> {})
+                    .apply(_ -> json("key", "list", "--account", "killed").forEach(seen::add));
+        }
+        assertThat(seen)
+                .filteredOn(key -> !key.path("accessKey").asString().startsWith("KILLED"))
+                .isNotEmpty()
+                .allSatisfy(key -> assertThat(key.path("expires").asString("")).matches("\\d{4}-.*"));
+        assertThat(json("key", "list", "--account", "killed")).hasSize(2);
     }
 
     @Test
