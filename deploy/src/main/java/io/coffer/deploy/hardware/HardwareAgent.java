@@ -163,10 +163,21 @@ public final class HardwareAgent implements Closeable {
 
     /** The caller's text only selects one of the kernel's drives, and never reaches a command line. */
     void setLocateLed(String serial, boolean on) throws IOException, InterruptedException {
-        Drive drive = sysfs.drives().stream()
+        List<Drive> found = sysfs.drives().stream()
                 .filter(one -> !serial.isEmpty() && one.serial().equals(serial))
-                .findFirst()
-                .orElseThrow(() -> new IOException("the host no longer sees a drive with this serial number"));
+                .toList();
+        if (found.isEmpty()) {
+            throw new IOException("the host no longer sees a drive with this serial number");
+        }
+        if (found.stream()
+                        .map(Drive::slot)
+                        .filter(slot -> !slot.isEmpty())
+                        .distinct()
+                        .count()
+                > 1) {
+            throw new IOException("drives in several slots have this serial number");
+        }
+        Drive drive = found.getFirst();
         ledctl.require(List.of(
                 "--listed-only", "--log=/dev/null", (on ? "locate" : "locate_off") + "=/dev/" + drive.device()));
         LOG.info("the locate LED of {} ({}) is {}", drive.device(), drive.describe(), on ? "on" : "off");

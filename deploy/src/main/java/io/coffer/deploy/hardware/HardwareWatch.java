@@ -74,6 +74,7 @@ public final class HardwareWatch implements HostHardware, Measured {
         known.replaceAll((_, drive) -> readings.healthOf(drive)
                 .map(DriveHealth::drive)
                 .filter(read -> read.serial().equals(drive.serial()))
+                .map(read -> new Drive(drive.device(), read.model(), drive.serial(), drive.slot()))
                 .orElse(drive));
         report = readings.withDisks(known);
     }

@@ -45,12 +45,23 @@ final class Smartctl {
             } catch (IOException e) {
                 health = SmartVerdict.unread(target.drive, String.valueOf(e.getMessage()), earlier);
             }
-            Drive drive = health.drive();
-            if (all.stream().noneMatch(other -> other.drive().isSame(drive))) {
-                all.add(health);
-            }
+            addOnce(all, health);
         }
         return all;
+    }
+
+    /** A drive may have several paths. Different drives may also claim one serial number, so the worst reading stands. */
+    private static void addOnce(List<DriveHealth> all, DriveHealth health) {
+        for (int i = 0; i < all.size(); i++) {
+            if (all.get(i).drive().isSame(health.drive())) {
+                if (health.condition().needsAttention()
+                        && health.condition().compareTo(all.get(i).condition()) > 0) {
+                    all.set(i, health);
+                }
+                return;
+            }
+        }
+        all.add(health);
     }
 
     private List<Target> targets() throws InterruptedException {

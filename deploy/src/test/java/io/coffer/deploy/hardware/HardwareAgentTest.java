@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.hardware.Condition;
+import io.coffer.common.hardware.Drive;
 import io.coffer.common.hardware.DriveHealth;
 import io.coffer.common.id.DiskId;
 import java.io.IOException;
@@ -117,6 +119,22 @@ final class HardwareAgentTest {
             assertThatThrownBy(() -> locate(agent(), serial, true))
                     .hasMessage("the host no longer sees a drive with this serial number");
         }
+        assertThat(host.calls("ledctl")).isEmpty();
+    }
+
+    @Test
+    void drivesWithEqualSerialNumbersHideNoFailureAndNameNoWrongSlot() throws Exception {
+        host.sata("sdb", "Z1Z0AAAA", "2");
+        host.answer("sdb", FakeHost.recorded("dying"));
+        agent().readDrives();
+        watch.refresh();
+
+        assertThat(watch.report().drives()).extracting(DriveHealth::condition).contains(Condition.FAILING);
+        Drive drive = watch.report().disks().get(DISK);
+        assertThat(drive.device()).isEqualTo("sda");
+        assertThat(drive.slot()).endsWith("1");
+        assertThatThrownBy(() -> locate(agent(), "Z1Z0AAAA", true))
+                .hasMessage("drives in several slots have this serial number");
         assertThat(host.calls("ledctl")).isEmpty();
     }
 

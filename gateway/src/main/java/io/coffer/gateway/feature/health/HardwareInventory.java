@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The hardware of the dataservers' hosts. Readings are asked for and never stored. The drive under each disk is stored, because an operator
@@ -54,11 +55,13 @@ public final class HardwareInventory {
      */
     public Map<NodeId, HardwareReport> survey(ClusterMap map, Predicate<NodeId> asked) throws RequestException {
         Map<NodeId, HardwareReport> reports = ask(map, asked);
+        Map<NodeId, List<DiskId>> disks = disksByNode(map);
         for (Map.Entry<NodeId, HardwareReport> node : reports.entrySet()) {
             HardwareReport report = node.getValue();
-            if (!report.disks().keySet().containsAll(disksOf(map, node.getKey()))) {
+            List<DiskId> onMap = disks.getOrDefault(node.getKey(), List.of());
+            if (!report.disks().keySet().containsAll(onMap)) {
                 HardwareReport stored = storedOf(node.getKey()).read().value();
-                node.setValue(report.withDisks(merged(stored, report, disksOf(map, node.getKey()))));
+                node.setValue(report.withDisks(merged(stored, report, onMap)));
             }
         }
         return reports;
@@ -113,11 +116,12 @@ public final class HardwareInventory {
             return;
         }
         ClusterMap map = metadata.query(new ClusterQuery.GetClusterMap()).map();
+        Map<NodeId, List<DiskId>> disks = disksByNode(map);
         for (Map.Entry<NodeId, HardwareReport> node : ask(map, _ -> true).entrySet()) {
             if (!node.getValue().disks().isEmpty()) {
                 storedOf(node.getKey())
                         .update(stored -> HardwareReport.NONE.withDisks(
-                                merged(stored, node.getValue(), disksOf(map, node.getKey()))));
+                                merged(stored, node.getValue(), disks.getOrDefault(node.getKey(), List.of()))));
             }
         }
     }
@@ -129,11 +133,9 @@ public final class HardwareInventory {
         return drives;
     }
 
-    private static List<DiskId> disksOf(ClusterMap map, NodeId node) {
+    private static Map<NodeId, List<DiskId>> disksByNode(ClusterMap map) {
         return map.disks().values().stream()
-                .filter(disk -> disk.node().equals(node))
-                .map(Disk::id)
-                .toList();
+                .collect(Collectors.groupingBy(Disk::node, Collectors.mapping(Disk::id, Collectors.toList())));
     }
 
     private NamedValue<HardwareReport, RequestException> storedOf(NodeId node) {
