@@ -61,7 +61,12 @@ final class DurableAppends {
                 });
     }
 
+    /** A new member may have the address of a lost one. Ratis would let it answer for both, and the leader would count its disk twice. */
     private RaftServer.Division member(RaftRpcRequestProto request) throws IOException {
+        if (!request.getReplyId().equals(server.getId().toByteString())) {
+            throw new IOException("this address belongs to " + server.getId() + ", not to "
+                    + request.getReplyId().toStringUtf8());
+        }
         return server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
     }
 

@@ -1,6 +1,7 @@
 package io.coffer.metaserver.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -122,7 +123,7 @@ final class DurableAppendsTest {
             AppendEntriesRequestProto replacing = entry(1);
             RaftServer guarded = DurableAppends.of((RaftServer) Proxy.newProxyInstance(
                     RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, (_, method, arguments) -> {
-                        if (replacing.equals(arguments[0])) {
+                        if (arguments != null && replacing.equals(arguments[0])) {
                             server.appendEntriesAsync(late).get(1, TimeUnit.MINUTES);
                         }
                         return method.invoke(server, arguments);
@@ -183,6 +184,21 @@ final class DurableAppendsTest {
                         ByteString.copyFrom(MessageDigest.getInstance("MD5").digest()))
                 .setDone(true);
         return request.build();
+    }
+
+    @Test
+    void refusesEntriesForTheFormerMemberAtItsAddress() throws Exception {
+        disk.complete(null);
+        try (RaftServer server = follower()) {
+            server.start();
+            AppendEntriesRequestProto.Builder request = entries(0);
+            request.getServerRequestBuilder()
+                    .setReplyId(RaftPeerId.valueOf("former").toByteString());
+
+            assertThatThrownBy(() -> DurableAppends.of(server).appendEntriesAsync(request.build()))
+                    .hasMessageContaining("former");
+            assertThat(server.getDivision(group).getRaftLog().getNextIndex()).isZero();
+        }
     }
 
     private static ManagedChannel connect(RaftServer server) {
