@@ -180,6 +180,7 @@ class InstalledPackageIT {
                         set +e
                         . /usr/share/bash-completion/completions/coffer
                         COMP_LINE='coffer admin upg' COMP_WORDS=(coffer admin upg) COMP_CWORD=2
+                        compopt() { :; } # It works only while the shell itself completes.
                         _complete_coffer
                         echo "${COMPREPLY[@]}"
                         """)).isEqualTo("upgrade\n");
