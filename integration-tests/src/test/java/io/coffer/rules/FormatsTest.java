@@ -31,7 +31,8 @@ final class FormatsTest {
             "NamedValue", "stores the values of its users, which are checked in its place",
             "SnapshotTable", "is for simulated disks",
             "DirectoryTarget", "stores what it is given, as backup.md describes it",
-            "Rehearsal", "is a part of the build");
+            "Rehearsal", "is a part of the build",
+            "StackMaps", "is a part of the build");
 
     private final Checkout checkout = Checkout.here();
     private final String contents = Checkout.read(checkout.root.resolve(CONTENTS));
