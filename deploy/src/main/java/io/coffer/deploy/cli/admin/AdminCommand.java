@@ -216,7 +216,9 @@ public final class AdminCommand implements Callable<Integer> {
                 print(health);
             } else if (health.path("capacity").isObject()) {
                 print(health.path("capacity"));
-                write('\n' + Table.of(health.path("tolerance"), List.of("domain", "present", "failures")));
+                JsonNode tolerance = health.path("tolerance");
+                tolerance.forEach(row -> ((ObjectNode) row).set("toleratedFailures", row.path("failures")));
+                write('\n' + Table.of(tolerance, List.of("domain", "present", "toleratedFailures")));
             }
             printAlarms(health.path("alarms"));
             if (!json && health.path("alarms").isEmpty()) {
@@ -337,11 +339,11 @@ public final class AdminCommand implements Callable<Integer> {
 
     private void require(String value, String name, String variable) {
         if (value.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "Give " + name + ", or set " + variable
-                            + ". A store of one process keeps the pair that it made in the file keys/root of its directory,"
-                            + " where it is found by commands that run in that directory, or in the one above if no other store is there");
+            String where = hostDefaults().isPresent()
+                    ? "The root key pair is in /var/lib/coffer/metaserver/keys/root on the first host, where commands of the user root find it"
+                    : "A store of one process keeps the pair that it made in the file keys/root of its directory,"
+                            + " where it is found by commands that run in that directory, or in the one above if no other store is there";
+            throw new ParameterException(spec.commandLine(), "Give " + name + ", or set " + variable + ". " + where);
         }
     }
 

@@ -65,7 +65,17 @@ final class LogLevelCommand extends Noun {
             @Option(names = "--node", paramLabel = "NODE", defaultValue = "", description = NODE) String node)
             throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            return print(Objects.requireNonNull(client.ask("DELETE", Map.of("logger", logger, "node", node), PATH)));
+            JsonNode ended = Objects.requireNonNull(client.ask("DELETE", Map.of("logger", logger, "node", node), PATH));
+            if (admin.printsJson()) {
+                return print(ended);
+            }
+            if (ended.path("items").isEmpty()) {
+                admin.print("No level had been changed.");
+            } else {
+                admin.print("These loggers are back at their configured levels:");
+                admin.print(ended.path("items"), List.of("node", "logger"));
+            }
+            return InspectionCommands.requireComplete(ended.path("omissions"));
         }
     }
 

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The commands for alarms, the history and branding. */
+/** The commands for alarms, log levels, the history and branding. */
 final class MonitoringCommandsTest extends AdminCommandFixture {
     private static final String ALARMS =
             "\"alarms\":[{\"kind\":\"DISK_FAILED\",\"severity\":\"WARNING\",\"subject\":\"/a on h\",\"problem\":\"It failed.\",\"remedy\":\"Replace it.\"}]";
@@ -35,5 +37,37 @@ final class MonitoringCommandsTest extends AdminCommandFixture {
         assertThat(requests.getLast())
                 .contains("PUT /v1/branding", "\"name\":\"Tresor\"", "\"accent\":\"\"", "data:;base64,c3Zn");
         assertThat(run("branding", "set")).isEqualTo(2);
+    }
+
+    @Test
+    void theHealthSaysThatItsFailuresAreToleratedOnes() {
+        String health = "{\"tolerance\":[{\"domain\":\"disk\",\"present\":6,\"failures\":2}],\"capacity\":{}}";
+        answers.put("GET /v1/health", health);
+        assertThat(run("health")).isZero();
+        assertThat(out.toString()).contains("DOMAIN  PRESENT  TOLERATED FAILURES\ndisk    6        2\n");
+        assertThat(run("health", "--json")).isZero();
+        assertThat(out.toString()).endsWith(health + "\n");
+    }
+
+    @Test
+    void aResetOfLogLevelsSaysThatTheChangesHaveEnded() {
+        assertThat(resetLogLevels("[]")).isEqualTo("No level had been changed.\n");
+        String items = "[{\"node\":\"a\",\"logger\":\"io\",\"level\":\"DEBUG\",\"until\":\"soon\"}]";
+        assertThat(resetLogLevels(items))
+                .isEqualTo("These loggers are back at their configured levels:\nNODE  LOGGER\na     io\n");
+        assertThat(resetLogLevels(items, "--json")).isEqualTo(items + "\n");
+    }
+
+    private String resetLogLevels(String items, String... options) {
+        out.getBuffer().setLength(0);
+        // The parameters come in no fixed order.
+        for (String query : List.of("logger=&node=", "node=&logger=")) {
+            answers.put("DELETE /v1/log-levels?" + query, "{\"items\":" + items + ",\"omissions\":[]}");
+        }
+        assertThat(run(Stream.concat(Stream.of("log-level", "reset"), Stream.of(options))
+                        .toArray(String[]::new)))
+                .as("%s %s", requests, err)
+                .isZero();
+        return out.toString();
     }
 }
