@@ -1,6 +1,7 @@
 package io.coffer.deploy.cli.setup;
 
 import io.coffer.deploy.cli.admin.Table;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
@@ -22,16 +23,28 @@ final class Dialogue {
         this.questions = questions;
     }
 
-    /** Returns the given answer if there is one, and otherwise the reply or the default. */
-    String ask(String given, String question, String fallback) throws SetupException {
+    /** Turns an answer into its value, or refuses it with a {@link SetupException} or an {@link IllegalArgumentException}. */
+    @FunctionalInterface
+    interface Reading<T> {
+        T of(String answer) throws SetupException, IOException;
+    }
+
+    /** Reads the given answer if there is one, and otherwise the reply or the default. A refused reply is asked for again. */
+    <T> T ask(String given, String question, String fallback, Reading<T> reading) throws SetupException, IOException {
         if (!given.isEmpty() || questions.isEmpty()) {
-            return given.isEmpty() ? fallback : given;
+            return reading.of(given.isEmpty() ? fallback : given);
         }
-        String reply = questions.get().ask(question + (fallback.isEmpty() ? "" : " [" + fallback + "]") + ": ");
-        if (reply == null) {
-            throw new SetupException("the input has ended; nothing was changed");
+        while (true) {
+            String reply = questions.get().ask(question + (fallback.isEmpty() ? "" : " [" + fallback + "]") + ": ");
+            if (reply == null) {
+                throw new SetupException("the input has ended; nothing was changed");
+            }
+            try {
+                return reading.of(reply.isBlank() ? fallback : reply.strip());
+            } catch (SetupException | IllegalArgumentException e) {
+                say("Try again: " + e.getMessage());
+            }
         }
-        return reply.isBlank() ? fallback : reply.strip();
     }
 
     void say(String line) {

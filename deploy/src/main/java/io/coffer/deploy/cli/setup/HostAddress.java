@@ -20,19 +20,30 @@ final class HostAddress {
         List<String> candidates = (version4.isEmpty() ? own : version4)
                 .stream().map(HostAddress::text).distinct().toList();
         String all = String.join(", ", candidates);
-        String fallback = given.isEmpty() ? resolvingName(machine.hostName(), own) : given;
+        if (candidates.isEmpty()) {
+            throw new SetupException("this host has no network address");
+        }
+        String name = machine.hostName();
+        String fallback = given.isEmpty() ? resolvingName(name, own, dialogue) : given;
         if (fallback.isEmpty() && candidates.size() == 1) {
             fallback = candidates.getFirst();
         }
-        String address = dialogue.ask(
-                given, "Name or address at which the other hosts reach this one (it has " + all + ")", fallback);
-        if (address.isEmpty()) {
-            throw new SetupException(
-                    candidates.isEmpty()
-                            ? "this host has no network address"
-                            : "this host has several addresses (%s), and its name %s resolves to none of them: choose one with --address"
-                                    .formatted(all, machine.hostName()));
-        }
+        return dialogue.ask(
+                given,
+                "Name or address at which the other hosts reach this one (it has " + all + ")",
+                fallback,
+                address -> {
+                    if (address.isEmpty()) {
+                        throw new SetupException(
+                                "this host has several addresses (%s), and its name %s resolves to none of them: choose one with --address"
+                                        .formatted(all, name));
+                    }
+                    return checked(address, own, all, dialogue);
+                });
+    }
+
+    private static String checked(String address, List<InetAddress> own, String all, Dialogue dialogue)
+            throws SetupException {
         if (!FORM.matcher(address).matches()) {
             throw new SetupException("'" + address + "' is neither a host name nor an IP address");
         }
@@ -58,13 +69,26 @@ final class HostAddress {
         return address;
     }
 
-    /** The host's name if it leads to the host; Debian maps it to a loopback address. */
-    private static String resolvingName(String name, List<InetAddress> own) {
-        try {
-            return !name.isEmpty() && own.contains(InetAddress.getByName(name)) ? name : "";
-        } catch (UnknownHostException e) {
+    /** The host's name if it leads to the host, and otherwise empty after a warning. Debian maps it to a loopback address. */
+    private static String resolvingName(String name, List<InetAddress> own, Dialogue dialogue) {
+        if (name.isEmpty()) {
             return "";
         }
+        String cause;
+        try {
+            InetAddress resolved = InetAddress.getByName(name);
+            if (own.contains(resolved)) {
+                return name;
+            }
+            cause = " resolves to " + text(resolved) + ", where other hosts do not reach this one";
+        } catch (UnknownHostException e) {
+            cause = " does not resolve";
+        }
+        dialogue.warn(
+                "name",
+                name + cause + ", so the name is not used. The certificate will have only the chosen address,"
+                        + " and a metaserver's address cannot change later. To use the name, correct /etc/hosts or DNS first");
+        return "";
     }
 
     private static String text(InetAddress address) {

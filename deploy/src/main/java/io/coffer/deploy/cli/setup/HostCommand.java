@@ -125,6 +125,9 @@ abstract class HostCommand implements Callable<Integer> {
     abstract boolean configure(Answers answers, Dialogue dialogue)
             throws SetupException, StartException, JoinException, IOException, InterruptedException;
 
+    /** Whether the host may run fewer than all roles. */
+    abstract boolean mayOmitRoles();
+
     /** Checks that the configuration of an earlier run fits this command. Returns whether the service needs a restart. */
     abstract boolean resume(CombinedConfig config, Dialogue dialogue)
             throws SetupException, StartException, JoinException, IOException, InterruptedException;
@@ -284,10 +287,13 @@ abstract class HostCommand implements Callable<Integer> {
         String chosen = dialogue.ask(
                 answers.name(),
                 "Name of this host in the cluster",
-                machine.hostName().replaceFirst("\\..*", ""));
-        require(NAME, chosen, "the name must have 1 to 52 letters, digits, dots and hyphens");
-        String place = dialogue.ask(answers.location(), "Its site, rack and host", "site-1/rack-1/" + chosen);
-        require(LOCATION, place, "the location must be SITE/RACK/HOST, in letters, digits and _.-");
+                machine.hostName().replaceFirst("\\..*", ""),
+                reply -> require(NAME, reply, "the name must have 1 to 52 letters, digits, dots and hyphens"));
+        String place = dialogue.ask(
+                answers.location(),
+                "Its site, rack and host",
+                "site-1/rack-1/" + chosen,
+                reply -> require(LOCATION, reply, "the location must be SITE/RACK/HOST, in letters, digits and _.-"));
         require(LISTEN, answers.listen(), "listen must be an IP address");
         String reached = HostAddress.choose(machine, answers.address(), dialogue);
         HostChecks.clock(machine, dialogue);
@@ -302,10 +308,11 @@ abstract class HostCommand implements Callable<Integer> {
                 List.of());
     }
 
-    private static void require(Pattern form, String value, String rule) {
+    private static String require(Pattern form, String value, String rule) {
         if (!form.matcher(value).matches()) {
             throw new IllegalArgumentException(rule + ", not '" + value + "'");
         }
+        return value;
     }
 
     /** Lists all disks, and adds the taken ones to the plan. */
@@ -325,13 +332,20 @@ abstract class HostCommand implements Callable<Integer> {
                 && verdicts.stream()
                         .flatMap(verdict -> verdict.device().stream())
                         .anyMatch(disk -> disk.isBlank() && !disk.serial().isEmpty())) {
-            String reply = dialogue.ask(
-                    "", "Serial numbers of the blank disks to format, separated by commas (none if empty)", "");
-            if (!reply.isEmpty()) {
-                verdicts = survey.decide(
-                        answers.disks(),
-                        Stream.of(reply.split(",", -1)).map(String::strip).toList(),
-                        List.of());
+            List<DiskSurvey.Verdict> revised = dialogue.ask(
+                    "",
+                    "Serial numbers of the blank disks to format, separated by commas (none if empty)",
+                    "",
+                    reply -> reply.isEmpty()
+                            ? List.of()
+                            : survey.decide(
+                                    answers.disks(),
+                                    Stream.of(reply.split(",", -1))
+                                            .map(String::strip)
+                                            .toList(),
+                                    List.of()));
+            if (!revised.isEmpty()) {
+                verdicts = revised;
                 dialogue.disks(verdicts);
             }
         }
@@ -340,7 +354,10 @@ abstract class HostCommand implements Callable<Integer> {
                 .toList();
         if (taken.isEmpty()) {
             throw new SetupException(
-                    "no disk can be taken: name one with --format SERIAL or --disk DIRECTORY, or leave the dataserver out of --roles");
+                    "no disk can be taken: mount an empty file system below /disks, or name a disk with --format SERIAL or --disk DIRECTORY"
+                            + (mayOmitRoles()
+                                    ? ". For a host without disks, leave the dataserver out of --roles"
+                                    : ""));
         }
         return plan.withDisks(taken);
     }

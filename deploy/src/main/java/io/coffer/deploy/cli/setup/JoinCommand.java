@@ -115,6 +115,11 @@ public final class JoinCommand extends HostCommand {
     }
 
     @Override
+    boolean mayOmitRoles() {
+        return true;
+    }
+
+    @Override
     boolean resume(CombinedConfig config, Dialogue dialogue)
             throws SetupException, StartException, JoinException, IOException, InterruptedException {
         Optional<NodeIdentity> identity = HostFiles.identity(config);

@@ -62,10 +62,15 @@ public final class SetupCommand extends HostCommand {
         plan = chooseDisks(plan, answers, dialogue);
         int count = hostCount(answers, dialogue);
         List<Long> sizes = plan.disks().stream().map(DiskSurvey.Verdict::bytes).toList();
-        ProtectionScheme scheme = ProtectionScheme.parse(dialogue.ask(
+        ProtectionScheme scheme = dialogue.ask(
                 protection.isEmpty() ? answers.protection() : protection,
                 "Protection (replica-N or ec-K+M)",
-                ProtectionScheme.automatic(count * sizes.size()).toString()));
+                ProtectionScheme.automatic(count * sizes.size()).toString(),
+                reply -> {
+                    ProtectionScheme named = ProtectionScheme.parse(reply);
+                    Forecast.of(count, sizes, named); // Refuses a scheme for which the cluster is too small.
+                    return named;
+                });
         Forecast forecast = Forecast.of(count, sizes, scheme);
         show(plan, dialogue);
         dialogue.fact("protection", "Protection", scheme.toString());
@@ -93,14 +98,26 @@ public final class SetupCommand extends HostCommand {
         return given;
     }
 
-    private int hostCount(Answers answers, Dialogue dialogue) throws SetupException {
+    private int hostCount(Answers answers, Dialogue dialogue) throws SetupException, IOException {
         String given = hosts.isEmpty() ? answers.hosts().map(String::valueOf).orElse("") : hosts;
-        String reply = dialogue.ask(given, "Number of hosts, including this one", Integer.toString(DEFAULT_HOSTS));
+        return dialogue.ask(
+                given,
+                "Number of hosts, including this one",
+                Integer.toString(DEFAULT_HOSTS),
+                SetupCommand::parseHostCount);
+    }
+
+    private static int parseHostCount(String reply) {
         if (!reply.matches("[1-9]\\d{0,2}") || Integer.parseInt(reply) > MAX_HOSTS) {
             throw new IllegalArgumentException(
                     "the number of hosts must be from 1 to " + MAX_HOSTS + ", not '" + reply + "'");
         }
         return Integer.parseInt(reply);
+    }
+
+    @Override
+    boolean mayOmitRoles() {
+        return false;
     }
 
     @Override

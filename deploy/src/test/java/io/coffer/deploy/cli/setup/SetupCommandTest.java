@@ -346,4 +346,63 @@ final class SetupCommandTest {
         assertThat(programs.run("blkid", "--probe", "--output", "export", image))
                 .contains(uuid, "TYPE=" + type, "LABEL=coffer");
     }
+
+    @Test
+    void aMistypedReplyIsExplainedAndAskedForAgain() throws IOException {
+        host.device("NEW");
+        host.replies.addAll(List.of("Store 1", "store-1", "rack1", "", "no name", "127.0.0.2", ""));
+        host.replies.addAll(List.of("OLD", "NEW", "three", "3", "raid", "ec-8+3", ""));
+
+        FakeHost.Run run = host.setupByHand(withPorts("--dry-run"));
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(host.replies).isEmpty();
+        assertThat(run.out())
+                .containsSubsequence(
+                        "not 'Store 1'",
+                        "not 'rack1'",
+                        "'no name' is neither",
+                        "127.0.0.2 is not a network address",
+                        "serial number 'OLD'",
+                        "not 'three'",
+                        "raid",
+                        "ec-8+3 needs 11 disks",
+                        "replica-3");
+    }
+
+    @Test
+    void aWrongOptionAndTheEndOfTheInputAreNotAskedForAgain() {
+        host.replies.add("Store 1");
+        assertThat(host.setupByHand("--name", "a b").err()).contains("not 'a b'");
+        assertThat(host.questions).isEmpty();
+        assertThat(host.setupByHand().err()).contains("the input has ended");
+    }
+
+    @Test
+    void aHostNameThatLeadsElsewhereIsNotDroppedSilently() throws IOException {
+        host.mounted("EMPTY", "disks/1");
+        assertThat(host.setup("--dry-run").out()).doesNotContain("warning  name");
+
+        host.addresses = List.of(InetAddress.ofLiteral("127.0.0.2"));
+        assertThat(host.setup("--dry-run").out())
+                .contains("warning  name    localhost resolves to 127.0.0.1", "/etc/hosts", "cannot change")
+                .containsPattern("Address +127.0.0.2");
+        assertThat(host.setup("--dry-run", "--address", "127.0.0.2").out()).doesNotContain("warning  name");
+    }
+
+    @Test
+    void theFirstHostIsNotAdvisedToDoWithoutDisks() throws IOException {
+        assertThat(host.setup("--yes").err())
+                .contains("mount an empty file system below /disks")
+                .doesNotContain("--roles");
+    }
+
+    @Test
+    void aJoinedHostSaysWhereTheRootKeyIs() throws IOException {
+        host.write("etc/coffer/admin.properties", "address=https://127.0.0.1:" + host.ports.get("console"));
+
+        assertThat(host.admin("status").err())
+                .contains("/var/lib/coffer/metaserver/keys/root on the first host")
+                .doesNotContain("A store of one process");
+    }
 }
