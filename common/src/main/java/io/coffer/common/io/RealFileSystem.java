@@ -427,8 +427,8 @@ public final class RealFileSystem implements FileSystem {
     private static IOException byReason(FileSystemException e) {
         return switch (e.getReason()) {
             case NoSpaceException.DISK_FULL, NoSpaceException.QUOTA_USED ->
-                withCause(new NoSpaceException(e.toString()), e);
-            case ReadOnlyException.TEXT -> withCause(new ReadOnlyException(e.toString()), e);
+                withCause(new NoSpaceException(String.valueOf(e.getMessage())), e);
+            case ReadOnlyException.TEXT -> withCause(new ReadOnlyException(String.valueOf(e.getMessage())), e);
             case null, default -> e;
         };
     }

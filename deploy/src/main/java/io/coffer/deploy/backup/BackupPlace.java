@@ -6,6 +6,7 @@ import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.DirectoryTarget;
 import io.coffer.common.backup.job.BackupOrder;
 import io.coffer.common.io.DirectoryNames;
+import io.coffer.common.io.ReadOnlyException;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.File;
@@ -82,6 +83,19 @@ public record BackupPlace(String location, String key, Access access) {
                         + ": take another place for backups, best on another disk");
             }
         }
+    }
+
+    /** Says why a backup has failed, with the remedy if the server may not write to the directory. */
+    String explain(IOException failure) {
+        String problem = "the backup to " + location + " failed: " + failure.getMessage();
+        boolean refused = ReadOnlyException.isBehind(failure) || problem.contains("permission denied");
+        if (!refused || S3Location.isS3(location)) {
+            return problem;
+        }
+        return problem
+                + ". Create the directory on the server's host, and make the server's user (coffer in the packages) its owner."
+                + " Under systemd, also run 'systemctl edit UNIT', add 'ReadWritePaths=-" + location
+                + "' below '[Service]', and restart the service";
     }
 
     /** Opens it; the caller closes it. */

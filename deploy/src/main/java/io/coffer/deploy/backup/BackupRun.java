@@ -143,7 +143,7 @@ final class BackupRun {
         } catch (BackupException e) {
             fail(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            fail("the backup to " + place + " failed: " + e.getMessage());
+            fail(place.explain(e));
         } catch (CancellationException e) {
             fail("the backup was given up");
         } catch (RuntimeException e) {

@@ -1,8 +1,11 @@
 package io.coffer.deploy.backup;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.backup.BackupException;
+import io.coffer.common.io.ReadOnlyException;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +27,18 @@ final class BackupPlaceTest {
         }
         at(one + "-backups").requireOutside(store);
         at(temp.toString()).requireOutside(store);
+    }
+
+    @Test
+    void aDirectoryThatTheServerMayNotWriteToIsExplained() {
+        IOException denied = new IOException("/backup: permission denied");
+        for (IOException failure : List.of(new ReadOnlyException("/backup: Read-only file system"), denied)) {
+            assertThat(at("/backup/coffer").explain(failure))
+                    .contains(failure.getMessage(), "its owner", "systemctl edit", "ReadWritePaths=-/backup/coffer");
+        }
+        assertThat(at("s3://bucket/prefix").explain(denied)).endsWith("permission denied");
+        assertThat(at("/backup").explain(new IOException("it broke")))
+                .isEqualTo("the backup to /backup failed: it broke");
     }
 
     private static BackupPlace at(String location) {
