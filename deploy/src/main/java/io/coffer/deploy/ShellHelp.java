@@ -15,10 +15,14 @@ final class ShellHelp {
     /** Needs {@code completion}, or {@code manual} and the date of the page. */
     public static void main(String[] args) {
         CommandLine coffer = Coffer.commands();
-        System.out.print(
-                args[0].equals("completion")
-                        ? AutoComplete.bash("coffer", coffer).replaceFirst("^#!.*\n", "")
-                        : head(args[1]) + sections(coffer));
+        System.out.print(args[0].equals("completion") ? completion(coffer) : head(args[1]) + sections(coffer));
+    }
+
+    /** Picocli turns off Bash's own completion of file names, which options and parameters of the type String need. */
+    static String completion(CommandLine coffer) {
+        return AutoComplete.bash("coffer", coffer)
+                .replaceFirst("^#!.*\n", "")
+                .replaceAll("(?m)^.*compopt \\+o default\n", "");
     }
 
     private static String head(String date) {
