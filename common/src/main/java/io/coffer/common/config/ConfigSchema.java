@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The keys of a configuration record and of its sections. */
 public final class ConfigSchema {
+    /** Stands in {@link #values} for a key of a table that the configuration does not give. */
+    public static final String NOT_SET = "(not set)";
+
     private final List<ConfigKey> keys;
 
     private ConfigSchema(List<ConfigKey> keys) {
@@ -57,7 +60,7 @@ public final class ConfigSchema {
             String key = path + keyOf(component);
             if (table != null) {
                 Map<String, String> given = table.given(Objects.requireNonNull(value));
-                table.keys().forEach(one -> values.put(one.path(), given.getOrDefault(one.path(), "(not set)")));
+                table.keys().forEach(one -> values.put(one.path(), given.getOrDefault(one.path(), NOT_SET)));
             } else if (ValueParser.canParse(elementOf(component.getGenericType()))) {
                 values.put(key, print(value));
             } else if (value instanceof List<?> sections) {

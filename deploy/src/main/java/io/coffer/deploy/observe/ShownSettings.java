@@ -13,7 +13,7 @@ final class ShownSettings {
     /** The name of a file is no secret, and neither is a switch or a duration. */
     private static final Pattern HARMLESS_KEY = Pattern.compile("-files?$|timeout$");
 
-    private static final Pattern HARMLESS_VALUE = Pattern.compile("|true|false");
+    private static final Pattern HARMLESS_VALUE = Pattern.compile("|true|false|" + Pattern.quote(ConfigSchema.NOT_SET));
 
     /** The user and the query of a URL. */
     private static final Pattern URL_SECRETS = Pattern.compile("(?<=://)\\S*(?=@)|(?<=\\?)[^\\s,]+");

@@ -45,6 +45,7 @@ class ShownSettingsTest {
                 .contains(
                         "node.name: gw-1",
                         "node.token: [hidden]",
+                        "delivery.purge-hook: (not set)",
                         "s3.region: eu-lab-1",
                         "s3.max-requests: 1024",
                         "encryption.vault.address: https://[hidden]@vault:8200",
