@@ -81,7 +81,7 @@ final class ValueParser {
 
     private static Object constant(Class<?> type, String text) {
         for (Object constant : type.getEnumConstants()) {
-            if (nameOf((Enum<?>) constant).equals(text)) {
+            if (nameOf((Enum<?>) constant).equalsIgnoreCase(text)) {
                 return constant;
             }
         }

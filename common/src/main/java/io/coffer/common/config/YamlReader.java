@@ -61,13 +61,33 @@ final class YamlReader {
                 return new ConfigException(name + ":" + candidate + ": not YAML: " + unseen);
             }
         }
-        // What the parser was about comes first, and then what it found.
-        String problem = e.getOriginalMessage()
-                .lines()
-                .filter(line -> !line.startsWith("while "))
-                .findFirst()
-                .orElse("");
-        return new ConfigException(name + ":" + number + ": not YAML: " + problem);
+        return syntaxError(name, number, e.getOriginalMessage());
+    }
+
+    /** The parser says what it was about, and then what it found. Each is followed by indented lines with a place and a quotation. */
+    private static ConfigException syntaxError(String name, int stop, String message) {
+        String found = message.lines()
+                .filter(line -> !line.isEmpty() && !line.startsWith(" "))
+                .reduce("", (_, last) -> last);
+        Matcher place = PLACE.matcher(message);
+        int start = place.find() ? Integer.parseInt(place.group(1)) : stop;
+        int line = stop;
+        String cause = found;
+        if (found.startsWith("expected ',' or ")) {
+            line = start;
+            cause = "a '" + (found.startsWith("expected ',' or ']'") ? '[' : '{')
+                    + "' of this line is not closed, or its items lack a comma";
+        } else if (message.startsWith("while scanning a quoted scalar")) {
+            line = start;
+            cause = "a quotation mark of this line is not closed";
+        } else if (message.startsWith("while scanning a simple key")) {
+            line = start;
+        } else if (found.startsWith("expected <block end>, but found '<block ")) {
+            cause = "the indentation of this line fits none of the lines above";
+        } else if (found.startsWith("mapping values are not allowed")) {
+            cause = "this line is indented too far, or a value with ': ' lacks quotes";
+        }
+        return new ConfigException(name + ":" + line + ": not YAML: " + cause);
     }
 
     /** The parser's own place is that of the last token; its words name the one where it stopped. */

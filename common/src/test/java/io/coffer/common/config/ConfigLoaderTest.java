@@ -219,6 +219,21 @@ class ConfigLoaderTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+                    s3:;  a: [b];   c: d;e: f | 3: not YAML: the indentation of this line fits none of the lines above
+                    s3:;    a: b;   c: d;e: f | 3: not YAML: the indentation of this line fits none of the lines above
+                    s3:;  a: b;   c: d;e: f   | 3: not YAML: this line is indented too far, or a value with ': ' lacks quotes
+                    s3:;  a: [b;  c: d;e: f   | 2: not YAML: a '[' of this line is not closed, or its items lack a comma
+                    s3:;  a: {b: c;e: f       | 2: not YAML: a '{' of this line is not closed, or its items lack a comma
+                    s3:;  a: "b;  c: d;e: f   | 2: not YAML: a quotation mark of this line is not closed
+                    s3:;  a: b;  c;e: f       | 3: not YAML: could not find expected ':'
+                    s3:;  a: "b" c;e: f       | 2: not YAML: expected <block end>, but found '<scalar>'
+                    """)
+    void aSyntaxErrorHasItsCauseAndOneLineNumber(String yaml, String message) {
+        assertThatThrownBy(() -> load(yaml.replace(';', '\n'))).hasMessage("c.yaml:" + message);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     's3:\n\tlisten: x'                | c.yaml:2: not YAML: a tab indents this line; YAML takes spaces only
                     's3:\n  listen:\u00a0x\n  idle-timeout: 1s' | c.yaml:2: not YAML: column 10 has a no-break space (U+00A0)

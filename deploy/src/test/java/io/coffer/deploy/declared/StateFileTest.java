@@ -1,11 +1,13 @@
 package io.coffer.deploy.declared;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,5 +46,14 @@ final class StateFileTest {
                 .hasMessageStartingWith(file.toString())
                 .hasMessageContaining(message)
                 .hasMessageNotContaining("hush");
+    }
+
+    @Test
+    void aRetentionModeMayBeSpeltAsInS3() throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("state.yaml"),
+                "buckets: [{name: vault, object-lock: true, default-retention: {mode: GOVERNANCE, days: 1}}]");
+
+        assertThatCode(() -> StateFile.read(file.toString(), Map.of())).doesNotThrowAnyException();
     }
 }
