@@ -22,6 +22,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,7 +53,8 @@ public final class HardwareAgent implements Closeable {
     private final Set<String> located = new HashSet<>();
     private List<DriveHealth> drives;
     private List<Sensor> sensors = List.of();
-    private String problem = "";
+    private String driveProblem = "";
+    private String sensorProblem = "";
     private int failures;
     private Closeable running = () -> {};
 
@@ -130,7 +133,12 @@ public final class HardwareAgent implements Closeable {
                         health.reason());
             }
         }
+        String problem = read.isEmpty() ? "the hardware agent finds no drive: " + smartctl.explainNoDrives() : "";
         synchronized (this) {
+            if (!problem.isEmpty() && !problem.equals(driveProblem)) {
+                LOG.warn("{}", problem);
+            }
+            driveProblem = problem;
             drives = read;
             publish();
         }
@@ -151,11 +159,11 @@ public final class HardwareAgent implements Closeable {
             failures = failure.isEmpty() ? 0 : failures + 1;
             if (failures == 0 || failures >= FAILURES_TO_REPORT || sensors.isEmpty()) {
                 String next = failure.isEmpty() ? "" : "the sensors cannot be read: " + failure;
-                if (!next.isEmpty() && problem.isEmpty()) {
+                if (!next.isEmpty() && sensorProblem.isEmpty()) {
                     LOG.warn("{}", next);
                 }
                 sensors = read;
-                problem = next;
+                sensorProblem = next;
             }
             publish();
         }
@@ -167,7 +175,8 @@ public final class HardwareAgent implements Closeable {
                 .filter(one -> !serial.isEmpty() && one.serial().equals(serial))
                 .toList();
         if (found.isEmpty()) {
-            throw new IOException("the host no longer sees a drive with this serial number");
+            throw new IOException(
+                    "the host has no SATA, SAS or NVMe drive with this serial number, so it is virtual or gone");
         }
         if (found.stream()
                         .map(Drive::slot)
@@ -196,6 +205,9 @@ public final class HardwareAgent implements Closeable {
                 .map(health ->
                         health.withLocated(located.contains(health.drive().serial())))
                 .toList();
+        String problem = Stream.of(driveProblem, sensorProblem)
+                .filter(one -> !one.isEmpty())
+                .collect(Collectors.joining("; "));
         files.write(new HardwareReport(clock.millis(), Map.of(), shown, sensors, problem));
     }
 

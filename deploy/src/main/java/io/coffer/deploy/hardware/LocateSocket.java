@@ -2,6 +2,7 @@ package io.coffer.deploy.hardware;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
@@ -79,7 +80,10 @@ final class LocateSocket implements Closeable {
             send(agent, (on ? "on " : "off ") + serial);
             answer = receive(agent);
         } catch (IOException e) {
-            throw new IOException("the hardware agent (coffer-hardware.service) does not answer: " + e, e);
+            String state = e instanceof ConnectException || Files.notExists(path)
+                    ? "does not run"
+                    : "does not answer" + (e.getMessage() == null ? "" : ": " + e.getMessage());
+            throw new IOException("the hardware agent (coffer-hardware.service) " + state, e);
         }
         if (!answer.equals(DONE)) {
             throw new IOException(answer.isEmpty() ? "the hardware agent gave no answer" : answer);

@@ -50,6 +50,16 @@ final class Smartctl {
         return all;
     }
 
+    /** The cause of an empty reading, as a clause. */
+    String explainNoDrives() throws InterruptedException {
+        try {
+            ask("--scan");
+            return "virtual disks without SMART are not listed";
+        } catch (IOException e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+
     /** A drive may have several paths. Different drives may also claim one serial number, so the worst reading stands. */
     private static void addOnce(List<DriveHealth> all, DriveHealth health) {
         for (int i = 0; i < all.size(); i++) {

@@ -65,7 +65,24 @@ final class HardwareAgentTest {
         assertThat(watch.report().disks().get(DISK).serial()).isEqualTo("Z1Z0AAAA");
         assertThat(watch.report().problem()).isEmpty();
         assertThatThrownBy(() -> watch.setLocateLed("Z1Z0AAAA", true))
-                .hasMessageContaining("(coffer-hardware.service) does not answer");
+                .hasMessage("the hardware agent (coffer-hardware.service) does not run");
+    }
+
+    @Test
+    void anAgentWithoutDrivesNamesTheCause() throws Exception {
+        HardwareAgent agent = agent();
+        Files.delete(host.root.resolve("sys/block/sda"));
+        agent.readDrives();
+        agent.readSensors();
+        assertThat(files.read().problem()).contains("finds no drive", "virtual disks");
+
+        Files.delete(host.root.resolve("smartctl"));
+        agent.readDrives();
+        assertThat(files.read().problem()).contains("finds no drive", "Cannot run program", "smartctl");
+
+        host.sata("sdb", "Z1Z0BBBB", "2");
+        agent.readDrives();
+        assertThat(files.read().problem()).isEmpty();
     }
 
     @Test
@@ -117,7 +134,8 @@ final class HardwareAgentTest {
     void onlyTheSerialNumberOfAPresentDriveRunsTheTool() throws Exception {
         for (String serial : List.of("", "sda", "Z1Z0AAAA Z1Z0BBBB")) {
             assertThatThrownBy(() -> locate(agent(), serial, true))
-                    .hasMessage("the host no longer sees a drive with this serial number");
+                    .hasMessage(
+                            "the host has no SATA, SAS or NVMe drive with this serial number, so it is virtual or gone");
         }
         assertThat(host.calls("ledctl")).isEmpty();
     }

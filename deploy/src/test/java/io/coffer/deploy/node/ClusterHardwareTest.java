@@ -52,11 +52,28 @@ final class ClusterHardwareTest {
                     .containsExactly("locate=/dev/sdb", "locate_off=/dev/sdb");
 
             agent.close();
-            assertThat(admin(cluster, "disk", "locate", disk)).startsWith("1 ").contains("coffer-hardware.service");
+            assertThat(admin(cluster, "disk", "locate", disk))
+                    .startsWith("1 ")
+                    .endsWith("(coffer-hardware.service) does not run");
             assertThat(cluster.request("PUT", "/bucket", new byte[0]).statusCode())
                     .isEqualTo(200);
             assertThat(cluster.request("PUT", "/bucket/key", new byte[100_000]).statusCode())
                     .isEqualTo(200);
+        }
+    }
+
+    @Test
+    void anEmptyListOfDrivesNamesItsCause(@TempDir Path root, @TempDir Path directory) throws Exception {
+        FakeHost host = new FakeHost(root);
+        System.setProperty(FakeHost.ROOT_PROPERTY, root.toString());
+        HardwareAgent agent = HardwareAgent.start(host.config());
+        try (agent;
+                SmallCluster cluster = new SmallCluster(directory)) {
+            await().atMost(Duration.ofSeconds(30))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(() -> assertThat(admin(cluster, "hardware", "drives"))
+                            .contains("The hardware agent finds no drive")
+                            .doesNotContain("Start"));
         }
     }
 

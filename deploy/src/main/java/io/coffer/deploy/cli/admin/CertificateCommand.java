@@ -10,9 +10,18 @@ import picocli.CommandLine.Parameters;
         name = "certificate",
         description = "Certificates of endpoints, domains and nodes, with their expiry and renewal.",
         mixinStandardHelpOptions = true)
-final class CertificateCommand extends ListingCommands.Listing {
-    CertificateCommand() {
-        super("certificates", List.of("kind", "name", "node", "expires", "state", "nextRenewal", "lastError"));
+final class CertificateCommand extends Noun {
+    @Command(
+            name = "list",
+            description = "List the certificates, except those of dataservers, which renew themselves.",
+            mixinStandardHelpOptions = true)
+    int list() throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            admin.print(
+                    client.list(Map.of(), "certificates"),
+                    List.of("kind", "name", "node", "expires", "state", "nextRenewal", "lastError"));
+        }
+        return 0;
     }
 
     @Command(

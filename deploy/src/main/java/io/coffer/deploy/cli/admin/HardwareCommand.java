@@ -2,6 +2,7 @@ package io.coffer.deploy.cli.admin;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import tools.jackson.databind.JsonNode;
 
@@ -17,7 +18,7 @@ final class HardwareCommand extends Noun {
         return show(
                 "drives",
                 List.of("node", "device", "model", "serial", "slot", "condition", "celsius", "located", "reason"),
-                "No drives are reported. Start coffer-hardware.service on the hosts of the dataservers.");
+                HardwareCommand::explainNoDrives);
     }
 
     @Command(
@@ -28,14 +29,33 @@ final class HardwareCommand extends Noun {
         return show(
                 "sensors",
                 List.of("node", "kind", "name", "condition", "reading"),
-                "No sensors are reported. They need coffer-hardware.service with Redfish or ipmitool; 'coffer admin health' shows its problems.");
+                _ ->
+                        "No sensors are reported. They need coffer-hardware.service with Redfish or ipmitool; 'coffer admin health' shows its problems.");
     }
 
-    private int show(String path, List<String> columns, String ifEmpty) throws AdminFailure {
+    /** An agent that runs and finds no drive raises an alarm with the cause. */
+    private static String explainNoDrives(AdminClient client) throws AdminFailure {
+        String causes = client.get("health")
+                .path("alarms")
+                .valueStream()
+                .filter(alarm -> alarm.path("kind").asString().equals("HARDWARE_UNMONITORED"))
+                .map(alarm -> "\nOn " + alarm.path("subject").asString() + ": "
+                        + alarm.path("problem").asString())
+                .collect(Collectors.joining());
+        return "No drives are reported."
+                + (causes.isEmpty() ? " Start coffer-hardware.service on the hosts of the dataservers." : causes);
+    }
+
+    /** The text in place of an empty list. */
+    private interface Explanation {
+        String ask(AdminClient client) throws AdminFailure;
+    }
+
+    private int show(String path, List<String> columns, Explanation ifEmpty) throws AdminFailure {
         try (AdminClient client = admin.client()) {
             JsonNode items = client.list(Map.of(), path);
             if (items.isEmpty() && !admin.printsJson()) {
-                admin.print(ifEmpty);
+                ifEmpty.ask(client).lines().forEach(admin::print);
             } else {
                 admin.print(items, columns);
             }

@@ -147,6 +147,17 @@ final class HardwareRoutesTest extends AdminFixture {
     }
 
     @Test
+    void aSingleNodeIsCalledServer() {
+        group.given()
+                .map(ClusterMap.of(
+                        group.map().revision() + 1, List.of(new Node(NODE, "s/r/h", "")), List.of(), List.of()));
+        Sensor fan = new Sensor(Sensor.Kind.FAN, "Fan 3", Condition.GOOD, "900 RPM");
+        report = new HardwareReport(1, Map.of(), List.of(failing(DRIVE)), List.of(fan), "");
+        assertThat(first("drives").get("node").asString()).isEqualTo("server");
+        assertThat(first("sensors").get("node").asString()).isEqualTo("server");
+    }
+
+    @Test
     void theLedIsSwitchedBySerialNumberAndAudited() {
         done(run("PUT", LOCATE, ""));
         done(run("DELETE", LOCATE, ""));

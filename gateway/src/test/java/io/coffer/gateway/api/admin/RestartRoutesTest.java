@@ -194,6 +194,8 @@ final class RestartRoutesTest extends AdminFixture {
         group.given().map(ClusterMap.of(1, List.of(new Node(id('d', 1), "s/r/h", "")), List.of(), List.of()));
         assertThat(ok("GET", "/v1/upgrade/restarts", "").toString())
                 .contains("\"NEVER\"", "a single node is unavailable while it restarts");
+        assertThat(ok("GET", "/v1/upgrade/restarts?host=server", "").get("items"))
+                .hasSize(1);
     }
 
     @Test

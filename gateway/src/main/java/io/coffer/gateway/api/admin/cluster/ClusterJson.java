@@ -233,4 +233,10 @@ final class ClusterJson {
         Node node = map.nodes().get(id);
         return node == null ? id.toString() : node.label();
     }
+
+    /** A single-node deployment has no name on the map, and commands call it {@code server}. */
+    static String nameOrServer(ClusterMap map, NodeId id) {
+        Node node = map.nodes().get(id);
+        return node != null && node.name().isEmpty() && map.nodes().size() == 1 ? "server" : name(map, id);
+    }
 }

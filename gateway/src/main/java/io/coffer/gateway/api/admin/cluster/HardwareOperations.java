@@ -105,7 +105,7 @@ final class HardwareOperations {
                 Drive drive = health.drive();
                 listed.add(new ListedDrive(
                         node.getKey().toString(),
-                        ClusterJson.name(map, node.getKey()),
+                        ClusterJson.nameOrServer(map, node.getKey()),
                         drive.device(),
                         drive.model(),
                         drive.serial(),
@@ -131,7 +131,7 @@ final class HardwareOperations {
                 .flatMap(node -> node.getValue().sensors().stream()
                         .map(sensor -> new ListedSensor(
                                 node.getKey().toString(),
-                                ClusterJson.name(map, node.getKey()),
+                                ClusterJson.nameOrServer(map, node.getKey()),
                                 sensor.kind(),
                                 sensor.name(),
                                 sensor.condition(),

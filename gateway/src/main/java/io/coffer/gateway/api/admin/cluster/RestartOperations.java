@@ -80,7 +80,7 @@ final class RestartOperations {
         Map<String, List<Node>> hosts = map.nodes().values().stream()
                 .collect(Collectors.groupingBy(RestartOperations::host, TreeMap::new, Collectors.toList()));
         if (!host.isEmpty()) {
-            hosts.values().removeIf(nodes -> nodes.stream().noneMatch(one -> isOn(one, host)));
+            hosts.values().removeIf(nodes -> nodes.stream().noneMatch(one -> isOn(map, one, host)));
             if (hosts.isEmpty()) {
                 throw new AdminException(
                         404, "NoSuchHost", "there is no host '" + host + "'; 'coffer admin upgrade next' lists them");
@@ -93,8 +93,10 @@ final class RestartOperations {
         return List.copyOf(hosts.values());
     }
 
-    private static boolean isOn(Node node, String host) {
-        return ("/" + host(node)).endsWith("/" + host) || node.label().equals(host);
+    private static boolean isOn(ClusterMap map, Node node, String host) {
+        return ("/" + host(node)).endsWith("/" + host)
+                || node.label().equals(host)
+                || ClusterJson.nameOrServer(map, node.id()).equals(host);
     }
 
     private static String host(Node node) {
