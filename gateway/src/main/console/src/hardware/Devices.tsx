@@ -5,13 +5,11 @@ import { useSession } from "../session/useSession";
 import { AsCommand, shell } from "../ui/Command";
 import { act } from "../ui/notices";
 import { Facts, State, Time, type Tone } from "../ui/values";
-import type { Disk, Node } from "./inventory";
+import { isFaulty } from "./conditions";
+import { type Disk, holdsDisk, type Node, SLOWLY } from "./inventory";
 import { t } from "./texts";
 
 type Health = Schema["ListedDrive"]["condition"];
-
-/** The hardware agent reads its sensors once a minute. */
-const SLOWLY = { refetchInterval: 15_000, retry: false };
 
 const TONES: Record<Health, Tone> = { UNKNOWN: "neutral", GOOD: "good", WARNING: "warning", FAILING: "bad" };
 
@@ -84,30 +82,49 @@ function NoAgent() {
   );
 }
 
+interface Reading {
+  name: string;
+  reading: string;
+  condition: Health;
+  reason?: string;
+}
+
 /** The sensors of a dataserver's host, and its drives that hold no disk of the store. */
-export function HostDevices({ node }: { node: Node }) {
+function useReadings(node: Node) {
   const drives = useDrives(node);
   const all = useAdmin("get", "/v1/sensors", {}, SLOWLY).data?.items ?? [];
   const sensors = all.filter((sensor) => sensor.nodeId === node.nodeId);
-  if (drives?.length === 0 && sensors.length === 0) return <NoAgent />;
   const others = (drives ?? [])
-    .filter((drive) => !node.disks.some((disk) => disk.serial !== "" && disk.serial === drive.serial))
+    .filter((drive) => !holdsDisk(drive, node.disks))
     .map((drive) => ({
       name: [drive.device, drive.model, drive.serial, drive.slot].filter(Boolean).join(" · "),
-      reading: drive.celsius ? `${drive.celsius} °C` : "",
+      reading: drive.celsius ? `${drive.celsius}\u00a0°C` : "",
       condition: drive.condition,
+      reason: drive.reason,
     }));
-  return (
-    <>
-      <Readings title={t.devices.otherDrives} rows={others} />
-      {[...Map.groupBy(sensors, (sensor) => sensor.kind)].map(([kind, rows]) => (
-        <Readings key={kind} title={t.devices.kinds[kind]} rows={rows} />
-      ))}
-    </>
-  );
+  const groups: [title: string, rows: Reading[]][] = [[t.devices.otherDrives, others]];
+  for (const [kind, rows] of Map.groupBy(sensors, (sensor) => sensor.kind)) groups.push([t.devices.kinds[kind], rows]);
+  return { groups, none: drives?.length === 0 && sensors.length === 0 };
 }
 
-function Readings({ title, rows }: { title: string; rows: { name: string; reading: string; condition: Health }[] }) {
+/** The readings that wait for an operator. A sensor's name alone may not tell its kind. */
+export function HostFaults({ node }: { node: Node }) {
+  const faults = useReadings(node).groups.flatMap(([title, rows]) =>
+    rows.filter(isFaulty).map((row) => ({ ...row, name: `${title}: ${row.name}` })),
+  );
+  return <Readings title={t.attention} rows={faults} />;
+}
+
+/** The remaining readings. */
+export function HostDevices({ node }: { node: Node }) {
+  const { groups, none } = useReadings(node);
+  if (none) return <NoAgent />;
+  return groups.map(([title, rows]) => (
+    <Readings key={title} title={title} rows={rows.filter((row) => !isFaulty(row))} />
+  ));
+}
+
+function Readings({ title, rows }: { title: string; rows: Reading[] }) {
   if (rows.length === 0) return null;
   return (
     <>
@@ -118,6 +135,11 @@ function Readings({ title, rows }: { title: string; rows: { name: string; readin
         <Group key={row.name + row.reading} gap="xs" wrap="nowrap">
           <Text size="sm" className="wraps">
             {row.name}
+            {row.reason && (
+              <Text component="span" display="block" size="sm" c="dimmed">
+                {sentence(row.reason)}
+              </Text>
+            )}
           </Text>
           <Text size="sm" c="dimmed" ml="auto" ta="right">
             {row.reading}

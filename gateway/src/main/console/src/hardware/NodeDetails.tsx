@@ -6,7 +6,7 @@ import { FormDialog } from "../ui/Dialog";
 import { act } from "../ui/notices";
 import { common } from "../ui/texts";
 import { Facts } from "../ui/values";
-import { HostDevices } from "./Devices";
+import { HostDevices, HostFaults } from "./Devices";
 import { DataEffect } from "./diskDialogs";
 import { LIVE, type Node, spaceOf, sum } from "./inventory";
 import { Drain, DrainProgress, Maintenance } from "./outOfService";
@@ -49,6 +49,7 @@ export function NodeDetails(props: Props) {
         ]}
       />
       {node.state !== "UP" && <Text size="sm">{advice || t.startNode}</Text>}
+      {stores && node.state === "UP" && <HostFaults node={node} />}
       {node.draining && <DrainProgress disks={node.disks} />}
       {!inventory.single && (
         <>

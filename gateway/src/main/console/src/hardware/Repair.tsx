@@ -32,7 +32,7 @@ export function Repair() {
         <Paper component="section" aria-label={t.redundancy} withBorder px="md" py="sm">
           <Stack gap="sm">
             <Group gap="xs" role="status">
-              <Headline word={word} wasReduced={wasReduced} />
+              <Headline word={word} spare={repair.exposure[0]?.spare} wasReduced={wasReduced} />
               <Text size="sm">{consequence(word, repair)}</Text>
             </Group>
             {repair.repair !== "DONE" && <Work repair={repair} />}
@@ -49,7 +49,8 @@ export function Repair() {
   );
 }
 
-function Headline({ word, wasReduced }: { word: string; wasReduced: boolean }) {
+function Headline({ word, spare, wasReduced }: { word: string; spare: number | undefined; wasReduced: boolean }) {
+  if (word === "WHOLE" && spare === 0) return <State tone="warning">{t.noRedundancy}</State>;
   if (word === "WHOLE") return <State tone="good">{wasReduced ? t.redundancyBack : t.redundancyComplete}</State>;
   if (word === "DEGRADED") return <State tone="warning">{t.redundancyReduced}</State>;
   return <State tone="bad">{word === "AT_RISK" ? t.writesAtRisk : t.dataUnavailable}</State>;

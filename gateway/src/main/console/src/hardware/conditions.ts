@@ -25,6 +25,7 @@ export const CONDITIONS = {
   drained: { tone: "neutral", icon: CircleDashed, urgent: true },
   maintenance: { tone: "neutral", icon: Wrench, urgent: false },
   failing: { tone: "warning", icon: HeartCrack, urgent: true },
+  faulty: { tone: "warning", icon: HeartCrack, urgent: true },
   slow: { tone: "warning", icon: Snail, urgent: true },
   nearlyFull: { tone: "warning", icon: TriangleAlert, urgent: false },
   full: { tone: "warning", icon: Lock, urgent: true },
@@ -43,11 +44,16 @@ export type Condition = keyof typeof CONDITIONS;
 const NEARLY_FULL = 0.9;
 const FULL = 0.98;
 
-export function conditionOfNode(node: Schema["ListedNode"]): Condition {
+/** Whether a drive or a sensor waits for an operator. */
+export const isFaulty = ({ condition }: { condition: Schema["ListedDrive"]["condition"] }) =>
+  condition === "WARNING" || condition === "FAILING";
+
+export function conditionOfNode(node: Schema["ListedNode"], faulty = false): Condition {
   if (node.state === "LOST") return "lost";
   if (node.maintenanceUntil) return "maintenance";
-  if (node.state === "UP") return node.draining ? "draining" : "healthy";
-  return "down";
+  if (node.state !== "UP") return "down";
+  if (faulty) return "faulty";
+  return node.draining ? "draining" : "healthy";
 }
 
 export function conditionOfDisk(

@@ -1,9 +1,12 @@
 import { type Schema, useAdmin } from "../api/admin";
-import { type Condition, conditionOfDisk, conditionOfNode } from "./conditions";
+import { type Condition, conditionOfDisk, conditionOfNode, isFaulty } from "./conditions";
 import { t } from "./texts";
 
 /** The options of a query that follows the cluster while its page is open. */
 export const LIVE = { refetchInterval: 3000, retry: false };
+
+/** The hardware agent reads its sensors once a minute. */
+export const SLOWLY = { refetchInterval: 15_000, retry: false };
 
 export type Disk = Schema["ListedDisk"] & {
   condition: Condition;
@@ -30,11 +33,16 @@ export const inNaturalOrder = new Intl.Collator("en", { numeric: true }).compare
 /** A single-node deployment is on the cluster map as one dataserver. */
 export const isSingle = (nodes: { role: string }[]) => nodes.length === 1 && nodes[0]?.role === "dataserver";
 
+/** Whether a drive holds one of these disks, which then shows its health. */
+export const holdsDisk = (drive: Schema["ListedDrive"], disks: Schema["ListedDisk"][]) =>
+  disks.some((disk) => disk.nodeId === drive.nodeId && disk.serial !== "" && disk.serial === drive.serial);
+
 function inventoryOf(
   nodes: Schema["ListedNode"][],
   disks: Schema["ListedDisk"][],
   filling: Set<string>,
   drains: Schema["ListedDrain"][],
+  faults: { nodeId: string }[],
 ): Inventory {
   const single = isSingle(nodes);
   const byNode = Map.groupBy(disks, (disk) => disk.nodeId);
@@ -42,7 +50,10 @@ function inventoryOf(
   const complete = (node: Schema["ListedNode"]): Node => ({
     ...node,
     label: single ? t.thisServer : node.name || node.nodeId,
-    condition: conditionOfNode(node),
+    condition: conditionOfNode(
+      node,
+      faults.some((fault) => fault.nodeId === node.nodeId),
+    ),
     disks: (byNode.get(node.nodeId) ?? [])
       .map((disk) => {
         const fill = disk.totalBytes && disk.state !== "FAILED" ? 1 - disk.freeBytes / disk.totalBytes : 0;
@@ -64,12 +75,18 @@ export function useInventory() {
   const members = useAdmin("get", "/v1/repair", {}, LIVE).data?.members ?? [];
   const enabled = disks.data?.items.some((disk) => disk.draining) ?? false;
   const drains = useAdmin("get", "/v1/drains", {}, { ...LIVE, enabled }).data?.items ?? [];
+  const drives = useAdmin("get", "/v1/drives", {}, SLOWLY).data?.items ?? [];
+  const sensors = useAdmin("get", "/v1/sensors", {}, SLOWLY).data?.items ?? [];
+  const faults = [
+    ...drives.filter((drive) => isFaulty(drive) && !holdsDisk(drive, disks.data?.items ?? [])),
+    ...sensors.filter(isFaulty),
+  ];
   const filling = members.filter(({ state }) => state === "REBUILDING" || state === "CATCHING_UP");
   return {
     data:
       nodes.data &&
       disks.data &&
-      inventoryOf(nodes.data.items, disks.data.items, new Set(filling.map((member) => member.diskId)), drains),
+      inventoryOf(nodes.data.items, disks.data.items, new Set(filling.map((member) => member.diskId)), drains, faults),
     error: nodes.error ?? disks.error,
     refetch: () => Promise.all([nodes.refetch(), disks.refetch()]),
   };

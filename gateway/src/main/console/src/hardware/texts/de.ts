@@ -42,6 +42,7 @@ export const de: typeof en = {
     drained: "Geleert",
     maintenance: "In Wartung",
     failing: "SMART-Warnung",
+    faulty: "Hardwarefehler",
     slow: "Langsam",
     nearlyFull: "Fast voll",
     full: "Voll",
@@ -62,6 +63,7 @@ export const de: typeof en = {
     maintenance: "Der Knoten ist in Wartung, daher werden seine Daten nicht neu aufgebaut, solange er aus ist.",
     failing:
       "Das Laufwerk zeigt Anzeichen eines Ausfalls, arbeitet aber noch. Leeren Sie die Platte, und ersetzen Sie sie dann.",
+    faulty: "",
     slow: "Die Platte ist viel langsamer als die anderen und wird beim Lesen und Schreiben möglichst gemieden. Prüfen Sie Platte und Kabel, und leeren Sie die Platte, wenn sie langsam bleibt.",
     nearlyFull:
       "Weniger als ein Zehntel ist frei. Fügen Sie Platten hinzu oder löschen Sie Objekte, bevor sie voll ist.",
@@ -93,7 +95,7 @@ export const de: typeof en = {
     ledIsOn: "Die LED am Schacht des Laufwerks leuchtet.",
     ledIsOff: "Die LED ist aus.",
     noAgent:
-      "Starten Sie coffer-hardware.service auf diesem Host, um den Zustand seiner Laufwerke und Sensoren zu sehen.",
+      "Es werden keine Laufwerke oder Sensoren gemeldet. Dafür sind coffer-hardware.service und seine Werkzeuge auf diesem Host nötig. Virtuelle Platten ohne SMART werden nicht aufgeführt.",
     health: { UNKNOWN: "Unbekannt", GOOD: "Gut", WARNING: "Warnung", FAILING: "Kritisch" },
     kinds: { POWER_SUPPLY: "Netzteile", FAN: "Lüfter", TEMPERATURE: "Temperatur" },
   },
@@ -103,6 +105,7 @@ export const de: typeof en = {
 
   redundancy: "Redundanz",
   redundancyComplete: "Redundanz ist vollständig",
+  noRedundancy: "Daten ohne Redundanz",
   redundancyBack: "Redundanz ist wiederhergestellt",
   redundancyReduced: "Redundanz ist verringert",
   writesAtRisk: "Schreiben kann fehlschlagen",

@@ -41,6 +41,7 @@ export const en = {
     drained: "Drained",
     maintenance: "In maintenance",
     failing: "SMART warning",
+    faulty: "Hardware fault",
     slow: "Slow",
     nearlyFull: "Nearly full",
     full: "Full",
@@ -60,6 +61,7 @@ export const en = {
     drained: "",
     maintenance: "The node is in maintenance, so its data are not rebuilt while it is down.",
     failing: "The drive shows signs of failure, but still works. Drain the disk, and then replace it.",
+    faulty: "",
     slow: "The disk is much slower than its peers, so reads and writes avoid it where they can. Check the disk and its cable, and drain it if it stays slow.",
     nearlyFull: "Less than a tenth is free. Add disks or delete objects before it is full.",
     full: "The disk takes no more writes, but stays readable. Delete objects, or add disks.",
@@ -87,7 +89,8 @@ export const en = {
     ledOff: "LED off",
     ledIsOn: "The LED of the drive's bay is on.",
     ledIsOff: "The LED is off.",
-    noAgent: "Start coffer-hardware.service on this host to see the health of its drives and sensors.",
+    noAgent:
+      "No drives or sensors are reported. They need coffer-hardware.service and its tools on this host. Virtual disks without SMART are not listed.",
     health: { UNKNOWN: "Unknown", GOOD: "Good", WARNING: "Warning", FAILING: "Failing" },
     kinds: { POWER_SUPPLY: "Power supplies", FAN: "Fans", TEMPERATURE: "Temperature" },
   },
@@ -97,6 +100,7 @@ export const en = {
 
   redundancy: "Redundancy",
   redundancyComplete: "Redundancy is complete",
+  noRedundancy: "Data without redundancy",
   redundancyBack: "Redundancy is back",
   redundancyReduced: "Redundancy is reduced",
   writesAtRisk: "Some writes may fail",

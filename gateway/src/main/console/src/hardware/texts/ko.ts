@@ -42,6 +42,7 @@ export const ko: typeof en = {
     drained: "비우기 완료",
     maintenance: "유지보수 중",
     failing: "SMART 경고",
+    faulty: "하드웨어 결함",
     slow: "느림",
     nearlyFull: "거의 가득 참",
     full: "가득 참",
@@ -61,6 +62,7 @@ export const ko: typeof en = {
     drained: "",
     maintenance: "노드가 유지보수 중이므로 중단되어 있어도 데이터를 재구축하지 않습니다.",
     failing: "드라이브가 아직 작동하지만 고장 징후가 있습니다. 디스크를 비운 다음 교체하세요.",
+    faulty: "",
     slow: "디스크가 다른 디스크보다 훨씬 느려 읽기와 쓰기에서 가능한 한 제외됩니다. 디스크와 케이블을 점검하고, 계속 느리면 디스크를 비우세요.",
     nearlyFull: "여유 공간이 10% 미만입니다. 가득 차기 전에 디스크를 추가하거나 객체를 삭제하세요.",
     full: "디스크에 더 쓸 수 없지만 읽을 수는 있습니다. 객체를 삭제하거나 디스크를 추가하세요.",
@@ -88,7 +90,8 @@ export const ko: typeof en = {
     ledOff: "LED 끄기",
     ledIsOn: "드라이브 베이의 LED가 켜져 있습니다.",
     ledIsOff: "LED가 꺼졌습니다.",
-    noAgent: "드라이브와 센서의 상태를 보려면 이 호스트에서 coffer-hardware.service를 시작하세요.",
+    noAgent:
+      "보고된 드라이브나 센서가 없습니다. 이 호스트에 coffer-hardware.service와 관련 도구가 필요합니다. SMART가 없는 가상 디스크는 표시되지 않습니다.",
     health: { UNKNOWN: "알 수 없음", GOOD: "정상", WARNING: "경고", FAILING: "위험" },
     kinds: { POWER_SUPPLY: "전원 공급 장치", FAN: "팬", TEMPERATURE: "온도" },
   },
@@ -98,6 +101,7 @@ export const ko: typeof en = {
 
   redundancy: "중복성",
   redundancyComplete: "중복성 완전",
+  noRedundancy: "중복성 없는 데이터",
   redundancyBack: "중복성 복구됨",
   redundancyReduced: "중복성 저하",
   writesAtRisk: "일부 쓰기가 실패할 수 있음",

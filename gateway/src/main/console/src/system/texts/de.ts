@@ -75,7 +75,7 @@ export const de: typeof en = {
   notPausable: "Er lässt sich nicht anhalten, weil Daten, Verfügbarkeit oder Zugriffskontrolle von ihm abhängen.",
 
   certificatesText:
-    "Knoten erneuern ihre Zertifikate selbst, und die Gateways erneuern die per ACME bestellten. Die übrigen müssen Sie erneuern.",
+    "Knoten erneuern ihre Zertifikate selbst; die der Datenserver werden nicht aufgeführt. Nach coffer setup ist das Standardzertifikat eines Gateways sein Knotenzertifikat und erneuert sich daher ebenfalls selbst. Die Gateways erneuern die per ACME bestellten, und die übrigen müssen Sie erneuern.",
   nextRenewal: "Nächste Erneuerung",
   retryNow: "Jetzt wiederholen",
   retryOrder: (name: string) => `Jetzt wiederholen: ${name}`,

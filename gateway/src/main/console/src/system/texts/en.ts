@@ -70,7 +70,8 @@ export const en = {
   resumed: (job: string) => `${job} continues.`,
   notPausable: "It cannot be paused, because data, availability or access control depend on it.",
 
-  certificatesText: "Nodes renew their own certificates, and the gateways renew those from ACME. You renew the others.",
+  certificatesText:
+    "Nodes renew their own certificates; those of dataservers are not listed. After coffer setup, a gateway's default certificate is its node certificate, so it renews itself too. The gateways renew those from ACME, and you renew the others.",
   nextRenewal: "Next renewal",
   retryNow: "Retry now",
   retryOrder: (name: string) => `Retry now: ${name}`,
