@@ -131,10 +131,12 @@ public final class Heartbeats {
         return silence;
     }
 
-    /** Returns the disk statuses in a dataserver's last heartbeat; empty if there is none. */
+    /** Returns the disk statuses in a dataserver's last heartbeat; empty if there is none, or if it is old enough for the node to be down. */
     List<DiskStatus> disks(NodeId node) {
         Heard last = heard.get(node);
-        return last == null ? List.of() : last.disks();
+        return last == null || ticker.nanos() - last.atNanos() >= Limits.DOWN_AFTER.toNanos()
+                ? List.of()
+                : last.disks();
     }
 
     /** Updates the set of nodes from the map. */

@@ -2,8 +2,11 @@ package io.coffer.metaserver.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.cluster.Heartbeat;
 import io.coffer.common.time.ClusterClock;
@@ -48,6 +51,18 @@ final class HeartbeatsTest {
                 List.of(),
                 List.of(),
                 List.of()));
+    }
+
+    /** The last report of a dead node would otherwise revive a disk that an operator has declared lost. */
+    @Test
+    void theDisksOfASilentNodeHaveNoStatus() {
+        DiskStatus status =
+                new DiskStatus(new DiskId(new UUID(2, 0)), "/disk", Disk.State.HEALTHY, 1000, 900, 0, 1, "");
+        heartbeats.received(new Heartbeat(id(0), List.of(status), time.millis()));
+        time.advance(Limits.DOWN_AFTER.minusMillis(1));
+        assertThat(heartbeats.disks(id(0))).containsExactly(status);
+        time.advance(Duration.ofMillis(1));
+        assertThat(heartbeats.disks(id(0))).isEmpty();
     }
 
     @Test
