@@ -11,15 +11,19 @@ import io.coffer.common.metadata.bucket.BucketCommand.ActivateBucket;
 import io.coffer.common.metadata.bucket.BucketCommand.CancelBucketDeletion;
 import io.coffer.common.metadata.bucket.BucketCommand.FinishBucketDeletion;
 import io.coffer.common.metadata.bucket.BucketCommand.NoteSettingsApplied;
+import io.coffer.common.metadata.bucket.BucketDocumentReply;
+import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.BucketQuery.ListBuckets;
 import io.coffer.common.metadata.bucket.BucketQuery.ListPurges;
 import io.coffer.common.metadata.bucket.BucketsReply;
+import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand.ApplySettings;
 import io.coffer.common.metadata.bucket.PartitionCommand.ClosePartition;
 import io.coffer.common.metadata.bucket.PartitionCommand.OpenPartition;
 import io.coffer.common.metadata.bucket.PartitionCommand.ReopenPartition;
 import io.coffer.common.metadata.bucket.Purge;
+import io.coffer.common.metadata.change.ChangeCommand;
 import io.coffer.common.time.WallClock;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -142,6 +146,11 @@ final class BucketFinisher implements Step {
     private void applySettings(Bucket bucket)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         for (Partition partition : bucket.partitions()) {
+            if (bucket.settings().hasChangeLog()) {
+                BucketDocumentReply document = calls.ask(
+                        GroupId.SYSTEM, new BucketQuery.GetBucketDocument(bucket.id(), DocumentKind.SUBSCRIPTIONS));
+                calls.tell(partition.group(), ChangeCommand.SetSubscriptions.of(bucket, partition, document));
+            }
             calls.tell(
                     partition.group(),
                     new ApplySettings(

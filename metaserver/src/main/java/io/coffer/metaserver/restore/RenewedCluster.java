@@ -204,7 +204,8 @@ final class RenewedCluster {
                         settings.encryption(),
                         settings.documents(),
                         revision,
-                        revision),
+                        // The groups were copied at different times, so the subscriptions are passed on again.
+                        settings.hasChangeLog() ? 0 : revision),
                 bucket.tenant(),
                 bucket.anyCase());
     }
@@ -231,11 +232,12 @@ final class RenewedCluster {
                     found == null
                             ? new StoredPartition(wanted.bucket(), wanted.partition(), false, 0, wanted.settings())
                             : new StoredPartition(
-                                    wanted.bucket(),
-                                    wanted.partition(),
-                                    wanted.closed() && found.closed(),
-                                    found.uploadsAfter(),
-                                    wanted.settings()));
+                                            wanted.bucket(),
+                                            wanted.partition(),
+                                            wanted.closed() && found.closed(),
+                                            found.uploadsAfter(),
+                                            wanted.settings())
+                                    .withLogged(found.logged()));
         });
     }
 }

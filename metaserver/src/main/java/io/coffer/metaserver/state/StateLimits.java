@@ -96,5 +96,14 @@ public final class StateLimits {
     /** Missed writes in one command. */
     public static final int MAX_MISSED_WRITES = 1000;
 
+    /** How long an entry of a change log waits for its consumers. */
+    public static final Duration CHANGE_RETENTION = Duration.ofDays(7);
+
+    /** Entries of a change log that one command deletes: a few milliseconds of apply. */
+    public static final int MAX_TRIMMED = 2000;
+
+    /** Clients that watch one bucket at a time. */
+    public static final int MAX_WATCHES = 32;
+
     private StateLimits() {}
 }

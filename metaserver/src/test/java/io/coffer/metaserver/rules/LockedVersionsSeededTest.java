@@ -23,6 +23,8 @@ import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionSettings;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.change.ChangeCommand;
+import io.coffer.common.metadata.change.Subscription;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.encryption.FindSeals;
 import io.coffer.common.metadata.encryption.RenewSeals;
@@ -335,6 +337,21 @@ class LockedVersionsSeededTest {
         all.put(
                 SetAllowance.class,
                 () -> new SetAllowance(1, new Quantity(random.nextInt(100), 1), random.nextBoolean()));
+        all.put(
+                ChangeCommand.SetSubscriptions.class,
+                () -> new ChangeCommand.SetSubscriptions(
+                        BUCKET,
+                        PARTITION.partition(),
+                        random.nextInt(1000),
+                        List.of(new Subscription("hook", ByteBuffer.allocate(0)))));
+        all.put(
+                ChangeCommand.AdvanceCursor.class,
+                () -> new ChangeCommand.AdvanceCursor(BUCKET, "hook", 1, random.nextInt(1000), ""));
+        all.put(
+                ChangeCommand.WatchChanges.class,
+                () -> new ChangeCommand.WatchChanges(BUCKET, "watch", random.nextInt(1000)));
+        all.put(ChangeCommand.TrimChangeLog.class, () -> new ChangeCommand.TrimChangeLog(BUCKET, random.nextBoolean()));
+        all.put(ChangeCommand.LimitChangeLogs.class, () -> new ChangeCommand.LimitChangeLogs(random.nextInt(10_000)));
         all.put(RenewSeals.class, this::anyRenewal);
         all.put(RewriteCommand.ReplaceRuns.class, this::anyRewrite);
         all.put(RewriteCommand.QueueRevisit.class, () -> new RewriteCommand.QueueRevisit(BUCKET, key()));

@@ -146,7 +146,7 @@ public record BucketSettings(
         } else {
             changed.remove(kind);
         }
-        return new BucketSettings(
+        BucketSettings next = new BucketSettings(
                 partition,
                 ownership,
                 publicAccessBlock,
@@ -155,6 +155,14 @@ public record BucketSettings(
                 changed,
                 revision + 1,
                 applied);
+        return kind == DocumentKind.SUBSCRIPTIONS
+                ? next.withPartition(partition.versioning(), partition.lock(), next.revision)
+                : next;
+    }
+
+    /** Whether the bucket has or had consumers of its change log. Their document is emptied, but never removed. */
+    public boolean hasChangeLog() {
+        return documents.containsKey(DocumentKind.SUBSCRIPTIONS);
     }
 
     public BucketSettings withApplied(long newApplied) {

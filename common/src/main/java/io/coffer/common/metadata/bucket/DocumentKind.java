@@ -12,7 +12,9 @@ public enum DocumentKind {
     SWITCHES,
     WEBSITE,
     LOGGING,
-    DELIVERY;
+    DELIVERY,
+    /** The consumers of the change log, which the partitions must know too. */
+    SUBSCRIPTIONS;
 
     public ValueMessages.DocumentKind toMessage() {
         return switch (this) {
@@ -25,6 +27,7 @@ public enum DocumentKind {
             case WEBSITE -> ValueMessages.DocumentKind.WEBSITE;
             case LOGGING -> ValueMessages.DocumentKind.LOGGING;
             case DELIVERY -> ValueMessages.DocumentKind.DELIVERY;
+            case SUBSCRIPTIONS -> ValueMessages.DocumentKind.SUBSCRIPTIONS;
         };
     }
 
@@ -39,6 +42,7 @@ public enum DocumentKind {
             case WEBSITE -> DocumentKind.WEBSITE;
             case LOGGING -> DocumentKind.LOGGING;
             case DELIVERY -> DocumentKind.DELIVERY;
+            case SUBSCRIPTIONS -> DocumentKind.SUBSCRIPTIONS;
             case NO_DOCUMENT, UNRECOGNIZED -> throw new IllegalArgumentException("unknown kind of document");
         };
     }

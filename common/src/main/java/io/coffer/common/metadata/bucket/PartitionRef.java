@@ -4,28 +4,47 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.proto.metadata.ValueMessages;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The partition a caller believes a key lives in; the group refuses with {@link Refusal#WRONG_PARTITION} if that is over.
  *
  * @param convertedMillis the last {@link PolicyChange} that the caller knows, and therefore the policy under which it writes
+ * @param origin null unless the caller knows that the bucket has subscriptions
  */
-public record PartitionRef(BucketId bucket, PartitionId partition, long epoch, long convertedMillis) {
+public record PartitionRef(
+        BucketId bucket,
+        PartitionId partition,
+        long epoch,
+        long convertedMillis,
+        @Nullable Origin origin) {
+    public PartitionRef(BucketId bucket, PartitionId partition, long epoch, long convertedMillis) {
+        this(bucket, partition, epoch, convertedMillis, null);
+    }
+
     public PartitionRef(BucketId bucket, PartitionId partition, long epoch) {
         this(bucket, partition, epoch, 0);
     }
 
+    public PartitionRef causedBy(Origin request) {
+        return new PartitionRef(bucket, partition, epoch, convertedMillis, request);
+    }
+
     public ValueMessages.PartitionRef toMessage() {
-        return ValueMessages.PartitionRef.newBuilder()
+        ValueMessages.PartitionRef.Builder m = ValueMessages.PartitionRef.newBuilder()
                 .setBucket(bucket.value())
                 .setPartition(partition.value())
                 .setEpoch(epoch)
-                .setConvertedMillis(convertedMillis)
-                .build();
+                .setConvertedMillis(convertedMillis);
+        return (origin == null ? m : m.setOrigin(origin.toMessage())).build();
     }
 
     public static PartitionRef fromMessage(ValueMessages.PartitionRef m) {
         return new PartitionRef(
-                new BucketId(m.getBucket()), new PartitionId(m.getPartition()), m.getEpoch(), m.getConvertedMillis());
+                new BucketId(m.getBucket()),
+                new PartitionId(m.getPartition()),
+                m.getEpoch(),
+                m.getConvertedMillis(),
+                m.hasOrigin() ? Origin.fromMessage(m.getOrigin()) : null);
     }
 }

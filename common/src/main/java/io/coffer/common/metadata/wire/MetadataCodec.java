@@ -1,5 +1,6 @@
 package io.coffer.common.metadata.wire;
 
+import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
@@ -22,6 +23,11 @@ import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
 import io.coffer.common.metadata.bucket.PurgesReply;
 import io.coffer.common.metadata.bucket.UsageReply;
+import io.coffer.common.metadata.change.ChangeCommand;
+import io.coffer.common.metadata.change.ChangeCursor;
+import io.coffer.common.metadata.change.ChangeLogsReply;
+import io.coffer.common.metadata.change.ChangeQuery;
+import io.coffer.common.metadata.change.ChangesPage;
 import io.coffer.common.metadata.cluster.BehindReply;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
@@ -210,6 +216,12 @@ public final class MetadataCodec {
             case RECORD_TRAFFIC -> UsageCommand.RecordTraffic.fromMessage(m.getRecordTraffic());
             case RECORD_SIZES -> UsageCommand.RecordSizes.fromMessage(m.getRecordSizes());
             case EXPIRE_USAGE -> new UsageCommand.ExpireUsage();
+            case SET_SUBSCRIPTIONS -> ChangeCommand.SetSubscriptions.fromMessage(m.getSetSubscriptions());
+            case ADVANCE_CURSOR -> ChangeCommand.AdvanceCursor.fromMessage(m.getAdvanceCursor());
+            case WATCH_CHANGES -> ChangeCommand.WatchChanges.fromMessage(m.getWatchChanges());
+            case TRIM_CHANGE_LOG -> ChangeCommand.TrimChangeLog.fromMessage(m.getTrimChangeLog());
+            case LIMIT_CHANGE_LOGS ->
+                new ChangeCommand.LimitChangeLogs(m.getLimitChangeLogs().getMaxBytes());
             case COMMAND_NOT_SET -> throw new IllegalArgumentException("an unknown or empty command");
         };
     }
@@ -284,6 +296,10 @@ public final class MetadataCodec {
                 new UsageQuery.ListRecordedSizes(m.getListRecordedSizes().getStart());
             case LIST_PARTITION_SIZES ->
                 new ListPartitionSizes(m.getListPartitionSizes().getStart());
+            case READ_CHANGES -> ChangeQuery.ReadChanges.fromMessage(m.getReadChanges());
+            case LIST_CHANGE_LOGS -> ChangeQuery.ListChangeLogs.fromMessage(m.getListChangeLogs());
+            case GET_CHANGE_LOG ->
+                new ChangeQuery.GetChangeLog(new BucketId(m.getGetChangeLog().getBucket()));
             case QUERY_NOT_SET -> throw new IllegalArgumentException("an unknown or empty query");
         };
     }
@@ -352,6 +368,9 @@ public final class MetadataCodec {
             case USAGE_TOTALS -> UsageTotalsReply.fromMessage(m.getUsageTotals());
             case SIZES -> SizesReply.fromMessage(m.getSizes());
             case USAGE_EXPIRY -> UsageExpiry.fromMessage(m.getUsageExpiry());
+            case CHANGES -> ChangesPage.fromMessage(m.getChanges());
+            case CHANGE_LOGS -> ChangeLogsReply.fromMessage(m.getChangeLogs());
+            case CURSOR -> ChangeCursor.fromMessage(m.getCursor());
             case REPLY_NOT_SET -> throw new IllegalArgumentException("an unknown or empty reply");
         };
     }

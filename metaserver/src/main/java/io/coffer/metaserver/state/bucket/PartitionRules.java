@@ -9,9 +9,13 @@ import io.coffer.common.metadata.bucket.PartitionCommand.ApplySettings;
 import io.coffer.common.metadata.bucket.PartitionCommand.ClosePartition;
 import io.coffer.common.metadata.bucket.PartitionCommand.OpenPartition;
 import io.coffer.common.metadata.bucket.PartitionCommand.ReopenPartition;
+import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.common.metadata.change.ChangeCommand;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.change.BucketLog;
+import io.coffer.metaserver.state.change.ChangeRules;
 import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.ReleaseTask;
 import io.coffer.metaserver.state.quota.AllowanceRules;
@@ -31,7 +35,7 @@ public final class PartitionRules {
             case PartitionCommand.OpenPartition c -> open(tx, c);
             case PartitionCommand.ApplySettings c -> applySettings(tx, c);
             case PartitionCommand.ClosePartition c -> close(tx, stamp, c);
-            case PartitionCommand.ReopenPartition c -> reopen(tx, c);
+            case PartitionCommand.ReopenPartition c -> reopen(tx, stamp, c);
         };
     }
 
@@ -62,6 +66,17 @@ public final class PartitionRules {
         }
         takeSettings(tx, row, stored, c.settings());
         return Reply.DONE;
+    }
+
+    /** From now on the writes of the partition look for a change log. */
+    public static Reply subscribe(Transaction tx, Stamp stamp, ChangeCommand.SetSubscriptions c)
+            throws RefusedException {
+        StoredPartition stored = Partitions.find(tx, new PartitionRef(c.bucket(), c.partition(), 0));
+        if (!stored.logged()) {
+            tx.put(BucketRows.PARTITIONS, Keys.partition(c.partition()), stored.withLogged(true));
+        }
+        BucketLog.setClosed(tx, stamp, c.bucket(), stored.closed());
+        return ChangeRules.apply(tx, stamp, c);
     }
 
     private static void takeSettings(Transaction tx, byte[] row, StoredPartition stored, PartitionSettings settings) {
@@ -102,15 +117,21 @@ public final class PartitionRules {
                     tx, new ReleaseTask.PartitionUploads(stored.partition().id()), stamp.nowMillis());
         }
         tx.put(BucketRows.PARTITIONS, row, stored.closedAt(stamp.tick()));
+        if (stored.logged()) {
+            BucketLog.setClosed(tx, stamp, stored.bucket(), true);
+        }
     }
 
-    static Reply reopen(Transaction tx, ReopenPartition c) throws RefusedException {
+    static Reply reopen(Transaction tx, Stamp stamp, ReopenPartition c) throws RefusedException {
         byte[] row = Keys.partition(c.partition());
         StoredPartition stored = tx.get(BucketRows.PARTITIONS, row);
         if (stored == null || !stored.bucket().equals(c.bucket())) {
             throw new RefusedException(Refusal.WRONG_PARTITION);
         }
         tx.put(BucketRows.PARTITIONS, row, stored.reopened(c.endedPurge()));
+        if (stored.logged()) {
+            BucketLog.setClosed(tx, stamp, stored.bucket(), false);
+        }
         return Reply.DONE;
     }
 }

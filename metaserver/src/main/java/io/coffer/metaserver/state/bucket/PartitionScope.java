@@ -3,6 +3,7 @@ package io.coffer.metaserver.state.bucket;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Origin;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.metaserver.state.Stamp;
@@ -11,6 +12,7 @@ import io.coffer.metaserver.state.quota.AllowanceRules;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /** The context of a command within one partition: the transaction, the time, the partition and its counters. */
@@ -18,8 +20,10 @@ public final class PartitionScope {
     private final Transaction tx;
     private final Stamp stamp;
     private final StoredPartition partition;
+    private final Origin origin;
 
-    private PartitionScope(Transaction tx, Stamp stamp, StoredPartition partition) {
+    private PartitionScope(Transaction tx, Stamp stamp, StoredPartition partition, Origin origin) {
+        this.origin = origin;
         this.tx = tx;
         this.stamp = stamp;
         this.partition = partition;
@@ -27,7 +31,8 @@ public final class PartitionScope {
 
     /** Refuses what the partition doesn't hold any more, or never held. */
     public static PartitionScope enter(Transaction tx, Stamp stamp, PartitionRef ref) throws RefusedException {
-        return new PartitionScope(tx, stamp, Partitions.require(tx, ref));
+        return new PartitionScope(
+                tx, stamp, Partitions.require(tx, ref), Objects.requireNonNullElse(ref.origin(), Origin.UNKNOWN));
     }
 
     public static PartitionScope enter(Transaction tx, Stamp stamp, PartitionRef ref, String key)
@@ -39,7 +44,7 @@ public final class PartitionScope {
 
     /** Returns the scope of a closed partition, which no other command uses any more. */
     public static PartitionScope ofClosed(Transaction tx, Stamp stamp, StoredPartition partition) {
-        return new PartitionScope(tx, stamp, partition);
+        return new PartitionScope(tx, stamp, partition, Origin.UNKNOWN);
     }
 
     public void checkKey(String key) throws RefusedException {
@@ -62,6 +67,10 @@ public final class PartitionScope {
 
     public StoredPartition partition() {
         return partition;
+    }
+
+    public Origin origin() {
+        return origin;
     }
 
     public BucketId bucket() {

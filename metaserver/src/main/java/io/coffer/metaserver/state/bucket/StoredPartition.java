@@ -12,6 +12,7 @@ import io.coffer.proto.metadata.RowMessages;
  * @param uploadsAfter uploads with a lower sequence were aborted when the partition was closed
  * @param settings of the bucket, as far as the partition was told
  * @param endedPurge the start time of the last purge that has reopened it, or 0
+ * @param logged whether it has ever had subscriptions, without which a write need not look for a change log
  */
 public record StoredPartition(
         BucketId bucket,
@@ -19,10 +20,11 @@ public record StoredPartition(
         boolean closed,
         long uploadsAfter,
         PartitionSettings settings,
-        long endedPurge) {
+        long endedPurge,
+        boolean logged) {
     public StoredPartition(
             BucketId bucket, Partition partition, boolean closed, long uploadsAfter, PartitionSettings settings) {
-        this(bucket, partition, closed, uploadsAfter, settings, 0);
+        this(bucket, partition, closed, uploadsAfter, settings, 0, false);
     }
 
     public boolean contains(String key) {
@@ -31,15 +33,20 @@ public record StoredPartition(
     }
 
     public StoredPartition closedAt(long sequence) {
-        return new StoredPartition(bucket, partition, true, sequence, settings, endedPurge);
+        return new StoredPartition(bucket, partition, true, sequence, settings, endedPurge, logged);
     }
 
     public StoredPartition reopened(long purge) {
-        return new StoredPartition(bucket, partition, false, uploadsAfter, settings, Math.max(endedPurge, purge));
+        return new StoredPartition(
+                bucket, partition, false, uploadsAfter, settings, Math.max(endedPurge, purge), logged);
     }
 
     public StoredPartition withSettings(PartitionSettings newSettings) {
-        return new StoredPartition(bucket, partition, closed, uploadsAfter, newSettings, endedPurge);
+        return new StoredPartition(bucket, partition, closed, uploadsAfter, newSettings, endedPurge, logged);
+    }
+
+    public StoredPartition withLogged(boolean now) {
+        return new StoredPartition(bucket, partition, closed, uploadsAfter, settings, endedPurge, now);
     }
 
     RowMessages.PartitionRow toRow() {
@@ -48,7 +55,8 @@ public record StoredPartition(
                 .setPartition(partition.toMessage())
                 .setClosed(closed)
                 .setUploadsAfter(uploadsAfter)
-                .setEndedPurge(endedPurge);
+                .setEndedPurge(endedPurge)
+                .setLogged(logged);
         if (!settings.equals(PartitionSettings.UNTOLD)) {
             row.setSettings(settings.toMessage());
         }
@@ -62,6 +70,7 @@ public record StoredPartition(
                 row.getClosed(),
                 row.getUploadsAfter(),
                 row.hasSettings() ? PartitionSettings.fromMessage(row.getSettings()) : PartitionSettings.UNTOLD,
-                row.getEndedPurge());
+                row.getEndedPurge(),
+                row.getLogged());
     }
 }

@@ -8,6 +8,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.ObjectCommand.AppendObject;
@@ -56,7 +57,7 @@ final class AppendRules {
         Content.Runs added = (Content.Runs) contents.take(scope, c.payload(), c.size(), false);
         Revisits.noteWrite(scope, c.partition(), c.key(), c.payload());
         StoredVersion version = current == null ? first(scope, c, added) : longer(scope, c, current, added);
-        versions.add(version);
+        versions.add(version, ObjectChange.Kind.OBJECT_PUT);
         return new CompleteReply(
                 version.id(),
                 version.nullVersion(),

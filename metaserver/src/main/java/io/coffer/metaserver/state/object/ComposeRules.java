@@ -4,6 +4,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.ComposeSource;
@@ -47,7 +48,7 @@ final class ComposeRules {
                 sum.checksum,
                 LockRules.ofNew(scope, c.attributes()),
                 ChainRules.compose(scope, sum.sources, sum.parts));
-        versions.add(version);
+        versions.add(version, ObjectChange.Kind.OBJECT_COPIED);
         return new CompleteReply(
                 version.id(),
                 version.nullVersion(),

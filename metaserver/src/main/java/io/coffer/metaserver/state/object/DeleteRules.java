@@ -6,6 +6,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.object.DeleteReply;
 import io.coffer.common.metadata.object.DeleteTarget;
 import io.coffer.common.metadata.object.DeletesReply;
@@ -55,21 +56,27 @@ final class DeleteRules {
 
     private static DeleteReply delete(PartitionScope scope, DeleteTarget target, Versioning versioning, AccountId owner)
             throws RefusedException {
-        KeyVersions versions = new KeyVersions(scope, target.key());
+        KeyVersions versions = new KeyVersions(
+                scope,
+                target.key(),
+                target.isOfLifecycle() ? ObjectChange.Cause.BY_LIFECYCLE : ObjectChange.Cause.BY_CLIENT);
         requireStanding(versions, target);
         VersionSelector selector = target.version();
         if (selector != null && !(selector instanceof VersionSelector.Latest)) {
             return deleteVersion(versions, target, selector);
         }
         Conditions.check(target, versions.current());
-        return deleteCurrent(scope, target.key(), versioning, owner, target.bypassGovernance());
+        return deleteCurrent(scope, versions, versioning, owner, target.bypassGovernance());
     }
 
     /** Removes the current object of an unversioned bucket, or hides it behind a delete marker. */
     static DeleteReply deleteCurrent(
-            PartitionScope scope, String key, Versioning versioning, AccountId owner, boolean bypassGovernance)
+            PartitionScope scope,
+            KeyVersions versions,
+            Versioning versioning,
+            AccountId owner,
+            boolean bypassGovernance)
             throws RefusedException {
-        KeyVersions versions = new KeyVersions(scope, key);
         StoredVersion current = versions.current();
         // A partition may have to go by what a gateway believes; history is never deleted unasked.
         if (versioning == Versioning.UNVERSIONED && !versions.hasHistory()) {
@@ -80,13 +87,13 @@ final class DeleteRules {
         }
         StoredVersion marker =
                 StoredVersion.deleteMarker(scope.stamp().tick(), versioning != Versioning.ENABLED, owner);
-        versions.add(marker);
+        versions.add(marker, ObjectChange.Kind.MARKER_ADDED);
         return new DeleteReply(null, marker.id(), marker.nullVersion(), true);
     }
 
     /** A decision that depended on whether a version is the newest is valid only while that is unchanged. */
     private static void requireStanding(KeyVersions versions, DeleteTarget target) throws RefusedException {
-        if (target.ifLatest() == null && target.unlessLatest() == null) {
+        if (!target.isOfLifecycle()) {
             return;
         }
         StoredVersion newest = versions.newest();

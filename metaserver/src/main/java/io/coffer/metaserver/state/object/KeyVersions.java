@@ -1,9 +1,11 @@
 package io.coffer.metaserver.state.object;
 
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.bucket.Revisits;
+import io.coffer.metaserver.state.change.BucketLog;
 import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
@@ -14,15 +16,23 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Invariants: the newest version is in {@code objects} exactly if it is an object, and all others are in {@code versions}. A key
  * has at most one null version, and if that is in {@code versions}, {@code null_versions} points to it. If the newest version is a
- * delete marker, {@code markers} points to it.
+ * delete marker, {@code markers} points to it. Every change of a key passes here, and is added to the bucket's change log.
  */
 public final class KeyVersions {
+    private static final int MAX_LOGGED_TYPE_CHARS = 256;
+
     private final PartitionScope scope;
     private final Transaction tx;
     private final String key;
     private final VersionReader reader;
+    private final ObjectChange.Cause cause;
 
     public KeyVersions(PartitionScope scope, String key) {
+        this(scope, key, ObjectChange.Cause.BY_CLIENT);
+    }
+
+    KeyVersions(PartitionScope scope, String key, ObjectChange.Cause cause) {
+        this.cause = cause;
         this.scope = scope;
         this.key = key;
         tx = scope.tx();
@@ -77,7 +87,7 @@ public final class KeyVersions {
     }
 
     /** Makes a version the newest. A null version takes the place of the null version before it, wherever that was. */
-    public void add(StoredVersion version) throws RefusedException {
+    public void add(StoredVersion version, ObjectChange.Kind kind) throws RefusedException {
         StoredVersion current = current();
         boolean hidden = current == null && newestMarker() != null;
         if (version.nullVersion()) {
@@ -104,10 +114,33 @@ public final class KeyVersions {
             tx.put(ObjectRows.OBJECTS, reader.objectRow(), version);
             scope.count(usage -> usage.plusObject(version.size(), 1));
         }
+        log(kind, version);
+    }
+
+    private void log(ObjectChange.Kind kind, StoredVersion version) {
+        if (scope.partition().logged()) {
+            String type = version.attributes().headers().getOrDefault("content-type", "");
+            BucketLog.append(
+                    tx,
+                    scope.stamp(),
+                    scope.bucket(),
+                    () -> new ObjectChange(
+                            scope.stamp().tick(),
+                            kind,
+                            cause,
+                            key,
+                            version.id(),
+                            version.nullVersion(),
+                            version.size(),
+                            version.etag(),
+                            type.length() > MAX_LOGGED_TYPE_CHARS ? "" : type,
+                            scope.origin()));
+        }
     }
 
     /** Stores a version that {@link #find} returned with other attributes. */
-    void replace(StoredVersion before, StoredVersion after) {
+    void replace(StoredVersion before, StoredVersion after, ObjectChange.Kind kind) {
+        log(kind, after);
         StoredVersion current = current();
         if (current != null && current.sequence() == before.sequence()) {
             tx.put(ObjectRows.OBJECTS, reader.objectRow(), after);
@@ -123,6 +156,7 @@ public final class KeyVersions {
      */
     void remove(StoredVersion version, boolean bypassing) throws RefusedException {
         LockRules.requireUnlocked(scope, version, bypassing);
+        log(ObjectChange.Kind.VERSION_DELETED, version);
         StoredVersion current = current();
         if (current != null) {
             if (current.sequence() == version.sequence()) {

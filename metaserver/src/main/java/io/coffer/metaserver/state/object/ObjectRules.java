@@ -4,6 +4,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectCommand.PutObject;
 import io.coffer.common.metadata.object.PutReply;
@@ -62,7 +63,7 @@ public final class ObjectRules {
                 c.checksum(),
                 LockRules.ofNew(scope, c.attributes()),
                 content);
-        versions.add(version);
+        versions.add(version, ObjectChange.Kind.OBJECT_PUT);
         return new PutReply(version.id(), version.nullVersion(), version.modifiedMillis());
     }
 

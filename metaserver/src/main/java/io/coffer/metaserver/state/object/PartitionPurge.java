@@ -4,6 +4,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.object.ObjectCommand.PurgePartition;
 import io.coffer.common.metadata.object.PurgedReply;
 import io.coffer.metaserver.state.Stamp;
@@ -126,7 +127,7 @@ final class PartitionPurge {
 
         /** One that became current meanwhile comes again with the current ones. */
         private void remove(String key, StoredVersion version, boolean current) {
-            KeyVersions keyVersions = new KeyVersions(scope, key);
+            KeyVersions keyVersions = new KeyVersions(scope, key, ObjectChange.Cause.BY_PURGE);
             StoredVersion newest = keyVersions.current();
             if (!current && newest != null && newest.sequence() == version.sequence()) {
                 return;

@@ -4,6 +4,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.object.ClientToken;
 import io.coffer.common.metadata.object.ObjectCommand.RenameObject;
 import io.coffer.common.metadata.object.PutReply;
@@ -79,9 +80,9 @@ final class RenameRules {
                 source.checksum(),
                 LockRules.ofNew(scope, source.attributes().withLock(VersionLock.NONE)),
                 ContentRules.share(scope, source.content()));
-        targets.add(version);
+        targets.add(version, ObjectChange.Kind.OBJECT_COPIED);
         Revisits.noteMove(scope, c.source(), c.key());
-        DeleteRules.deleteCurrent(scope, c.source(), versioning, c.owner(), false);
+        DeleteRules.deleteCurrent(scope, new KeyVersions(scope, c.source()), versioning, c.owner(), false);
         return new PutReply(version.id(), version.nullVersion(), version.modifiedMillis());
     }
 }

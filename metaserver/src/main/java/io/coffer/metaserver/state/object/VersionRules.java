@@ -3,6 +3,7 @@ package io.coffer.metaserver.state.object;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand.ChangeVersion;
 import io.coffer.common.metadata.object.PutReply;
@@ -26,8 +27,18 @@ final class VersionRules {
             boolean latest = c.version() instanceof VersionSelector.Latest;
             throw new RefusedException(latest ? Refusal.NO_SUCH_KEY : Refusal.NO_SUCH_VERSION);
         }
-        versions.replace(version, version.withAttributes(after(scope, version.attributes(), c.change())));
+        versions.replace(
+                version, version.withAttributes(after(scope, version.attributes(), c.change())), kindOf(c.change()));
         return new PutReply(version.id(), version.nullVersion(), version.modifiedMillis());
+    }
+
+    private static ObjectChange.Kind kindOf(VersionChange change) {
+        return switch (change) {
+            case VersionChange.Tags(var tags) ->
+                tags.isEmpty() ? ObjectChange.Kind.TAGS_DELETED : ObjectChange.Kind.TAGS_SET;
+            case VersionChange.Grants _ -> ObjectChange.Kind.ACL_SET;
+            case VersionChange.Retention _, VersionChange.LegalHold _ -> ObjectChange.Kind.LOCK_SET;
+        };
     }
 
     private static ObjectAttributes after(PartitionScope scope, ObjectAttributes now, VersionChange change)

@@ -4,6 +4,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.object.WriteCondition;
@@ -87,7 +88,7 @@ final class CompletionRules {
                 new StoredAssembly(1, layout, scope.bucket(), c.key(), reply));
         tx.delete(UploadRows.UPLOADS, UploadRules.row(scope, c.key(), c.upload()));
         scope.count(usage -> usage.plusUploads(-1, -upload.bytes()));
-        versions.add(version);
+        versions.add(version, ObjectChange.Kind.UPLOAD_COMPLETED);
         return reply;
     }
 

@@ -1,0 +1,67 @@
+package io.coffer.common.metadata.change;
+
+import io.coffer.common.metadata.Reply;
+import io.coffer.proto.metadata.ChangeMessages;
+import io.coffer.proto.metadata.ReplyMessages;
+import java.time.Duration;
+
+/**
+ * The progress of one consumer in a change log, whose entries are numbered from 1.
+ *
+ * @param watch whether it has no subscription, and ends with its lease
+ * @param position the last entry that it has acknowledged
+ * @param holder the gateway that alone may advance it until {@code leaseMillis}
+ * @param deliveredMillis the time of its last advance; 0 for never
+ * @param failures the number of attempts that have failed in a row
+ * @param failure the reason of the last of them
+ * @param retryMillis the time of the next attempt after a failure
+ */
+public record ChangeCursor(
+        String consumer,
+        boolean watch,
+        long position,
+        long holder,
+        long leaseMillis,
+        long deliveredMillis,
+        int failures,
+        String failure,
+        long retryMillis)
+        implements Reply {
+    public static final Duration LEASE = Duration.ofSeconds(30);
+
+    public static ChangeCursor at(String consumer, boolean watch, long position) {
+        return new ChangeCursor(consumer, watch, position, 0, 0, 0, 0, "", 0);
+    }
+
+    @Override
+    public void writeTo(ReplyMessages.Reply.Builder envelope) {
+        envelope.setCursor(toMessage());
+    }
+
+    public ChangeMessages.ChangeCursor toMessage() {
+        return ChangeMessages.ChangeCursor.newBuilder()
+                .setConsumer(consumer)
+                .setWatch(watch)
+                .setPosition(position)
+                .setHolder(holder)
+                .setLeaseMillis(leaseMillis)
+                .setDeliveredMillis(deliveredMillis)
+                .setFailures(failures)
+                .setFailure(failure)
+                .setRetryMillis(retryMillis)
+                .build();
+    }
+
+    public static ChangeCursor fromMessage(ChangeMessages.ChangeCursor m) {
+        return new ChangeCursor(
+                m.getConsumer(),
+                m.getWatch(),
+                m.getPosition(),
+                m.getHolder(),
+                m.getLeaseMillis(),
+                m.getDeliveredMillis(),
+                m.getFailures(),
+                m.getFailure(),
+                m.getRetryMillis());
+    }
+}

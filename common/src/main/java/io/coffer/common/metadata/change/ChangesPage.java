@@ -1,0 +1,41 @@
+package io.coffer.common.metadata.change;
+
+import io.coffer.common.codec.Messages;
+import io.coffer.common.metadata.Reply;
+import io.coffer.proto.metadata.ChangeMessages;
+import io.coffer.proto.metadata.ReplyMessages;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * Consecutive entries of a change log.
+ *
+ * @param definition that of the consumer's subscription; empty for a watch
+ * @param first the number of the first entry. If it does not follow the requested position, the entries in between are lost
+ */
+public record ChangesPage(ByteBuffer definition, long first, List<ObjectChange> changes) implements Reply {
+    public ChangesPage {
+        definition = definition.asReadOnlyBuffer();
+        changes = List.copyOf(changes);
+    }
+
+    /** The position of a consumer that has acknowledged the whole page. */
+    public long last() {
+        return first + changes.size() - 1;
+    }
+
+    @Override
+    public void writeTo(ReplyMessages.Reply.Builder envelope) {
+        envelope.getChangesBuilder()
+                .setDefinition(Messages.wrap(definition))
+                .setFirst(first)
+                .addAllChanges(Messages.map(changes, ObjectChange::toMessage));
+    }
+
+    public static ChangesPage fromMessage(ChangeMessages.ChangesPage m) {
+        return new ChangesPage(
+                m.getDefinition().asReadOnlyByteBuffer(),
+                m.getFirst(),
+                Messages.map(m.getChangesList(), ObjectChange::fromMessage));
+    }
+}

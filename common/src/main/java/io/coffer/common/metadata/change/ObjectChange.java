@@ -1,0 +1,93 @@
+package io.coffer.common.metadata.change;
+
+import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.bucket.Origin;
+import io.coffer.proto.metadata.ChangeMessages;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * An entry of a bucket's change log. It holds no reference to the object's bytes.
+ *
+ * @param tick the time in microseconds since 1970, which rises with every change of a key
+ * @param version the version that was made, changed or deleted
+ */
+public record ObjectChange(
+        long tick,
+        Kind kind,
+        Cause cause,
+        String key,
+        VersionId version,
+        boolean nullVersion,
+        long size,
+        String etag,
+        String contentType,
+        Origin origin) {
+    /** The constants have the names of those in the message. */
+    public enum Kind {
+        OBJECT_PUT,
+        UPLOAD_COMPLETED,
+        /** A composition, or the new key of a rename. */
+        OBJECT_COPIED,
+        VERSION_DELETED,
+        MARKER_ADDED,
+        TAGS_SET,
+        TAGS_DELETED,
+        ACL_SET,
+        /** A retention or a legal hold. */
+        LOCK_SET
+    }
+
+    /** The constants have the names of those in the message. */
+    public enum Cause {
+        BY_CLIENT,
+        BY_LIFECYCLE,
+        BY_PURGE
+    }
+
+    public ObjectChange withoutCaller() {
+        return new ObjectChange(
+                tick,
+                kind,
+                cause,
+                key,
+                version,
+                nullVersion,
+                size,
+                etag,
+                contentType,
+                new Origin(origin.operation(), "", "", ""));
+    }
+
+    public long millis() {
+        return TimeUnit.MICROSECONDS.toMillis(tick);
+    }
+
+    public ChangeMessages.ObjectChange toMessage() {
+        return ChangeMessages.ObjectChange.newBuilder()
+                .setTick(tick)
+                .setKind(ChangeMessages.ChangeKind.valueOf(kind.name()))
+                .setCause(ChangeMessages.ChangeCause.valueOf(cause.name()))
+                .setKey(key)
+                .setVersion(version.sequence())
+                .setNullVersion(nullVersion)
+                .setSize(size)
+                .setEtag(etag)
+                .setContentType(contentType)
+                .setOrigin(origin.toMessage())
+                .build();
+    }
+
+    public static ObjectChange fromMessage(ChangeMessages.ObjectChange m) {
+        return new ObjectChange(
+                m.getTick(),
+                Kind.valueOf(m.getKind().name()),
+                Cause.valueOf(m.getCause().name()),
+                m.getKey(),
+                new VersionId(m.getVersion()),
+                m.getNullVersion(),
+                m.getSize(),
+                m.getEtag(),
+                m.getContentType(),
+                Origin.fromMessage(m.getOrigin()));
+    }
+}

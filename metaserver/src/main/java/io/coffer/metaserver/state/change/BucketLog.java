@@ -1,0 +1,272 @@
+package io.coffer.metaserver.state.change;
+
+import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.change.ChangeCursor;
+import io.coffer.common.metadata.change.ChangeTotals;
+import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.common.metadata.change.Subscription;
+import io.coffer.metaserver.state.InvariantViolation;
+import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.StateLimits;
+import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Transaction;
+import io.coffer.proto.metadata.ChangeMessages;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * The change log of one bucket in one group, as one command or query sees it. Nothing is stored before {@link #save}, except for entries.
+ *
+ * <p>The entries {@code trimmed + 1} to {@code last} are stored. A write never waits for a consumer and is never refused for one: the longest log of a
+ * full group loses its oldest entries instead.
+ */
+public final class BucketLog {
+    /** How often a log with watches, or that of a closed partition, is trimmed. */
+    private static final Duration TRIM_PERIOD = Duration.ofSeconds(30);
+
+    /** The bytes that an entry is charged beside its message. */
+    private static final int ENTRY_OVERHEAD = 40;
+
+    /** The replaced sets of definitions that a log keeps. Later waiting entries follow the newest definitions. */
+    private static final int MAX_REDEFINITIONS = 16;
+
+    private final Reader rows;
+    private final BucketId bucket;
+    private final ChangeMessages.ChangeLogRow stored;
+    private final ChangeMessages.ChangeLogRow.Builder row;
+    private final Map<String, ChangeCursor> cursors = new TreeMap<>();
+
+    BucketLog(Reader rows, BucketId bucket) {
+        this.rows = rows;
+        this.bucket = bucket;
+        stored = Objects.requireNonNullElse(
+                rows.get(ChangeRows.LOGS, ChangeRows.log(bucket)), ChangeMessages.ChangeLogRow.getDefaultInstance());
+        row = stored.toBuilder().clearCursors();
+        stored.getCursorsList().forEach(cursor -> cursors.put(cursor.getConsumer(), ChangeCursor.fromMessage(cursor)));
+    }
+
+    /** Adds an entry if the bucket has a consumer. */
+    public static void append(Transaction tx, Stamp stamp, BucketId bucket, Supplier<ObjectChange> change) {
+        BucketLog log = new BucketLog(tx, bucket);
+        if (log.cursors.isEmpty()) {
+            return;
+        }
+        ChangeMessages.ObjectChange entry = change.get().toMessage();
+        int size = entry.getSerializedSize() + ENTRY_OVERHEAD;
+        log.row.setLast(log.last() + 1).setEndOffset(log.row.getEndOffset() + size);
+        tx.put(
+                ChangeRows.ENTRIES,
+                ChangeRows.entry(bucket, log.last()),
+                ChangeMessages.ChangeRow.newBuilder()
+                        .setEndOffset(log.row.getEndOffset())
+                        .setChange(entry)
+                        .build());
+        log.save(tx, stamp, false);
+        ChangeTotals totals = totals(tx);
+        if (totals.bytes() > totals.maxBytes()) {
+            BucketLog longest = new BucketLog(tx, new BucketId(totals.longest()));
+            long kept = Math.max(0, bytes(longest.row) - size);
+            while (bytes(longest.row) > kept) {
+                longest.trimTo(tx, longest.trimmed() + 1);
+            }
+            longest.save(tx, stamp, false);
+        }
+    }
+
+    /** Notes that the bucket's partition was closed or reopened. */
+    public static void setClosed(Transaction tx, Stamp stamp, BucketId bucket, boolean closed) {
+        BucketLog log = new BucketLog(tx, bucket);
+        log.row.setClosed(closed);
+        log.save(tx, stamp, false);
+    }
+
+    static ChangeTotals totals(Reader rows) {
+        return Objects.requireNonNullElse(rows.get(ChangeRows.TOTALS, ChangeRows.totals()), ChangeTotals.EMPTY);
+    }
+
+    long trimmed() {
+        return row.getTrimmed();
+    }
+
+    long last() {
+        return row.getLast();
+    }
+
+    boolean isClosed() {
+        return row.getClosed();
+    }
+
+    /** The revision of its subscriptions; 0 if it has never had any. */
+    long revision() {
+        return row.getRevision();
+    }
+
+    /** The cursors by their consumers, which the caller may change. */
+    Map<String, ChangeCursor> cursors() {
+        return cursors;
+    }
+
+    /** Replaces the consumers that have a subscription. Waiting entries keep the definitions under which they were written. */
+    void subscribe(Transaction tx, long revision, List<Subscription> subscriptions) {
+        row.setRevision(revision);
+        Map<String, ChangeCursor> before = new TreeMap<>(cursors);
+        cursors.values().removeIf(cursor -> !cursor.watch());
+        boolean mayKeep = last() > trimmed()
+                && row.getRedefinedCount() < MAX_REDEFINITIONS
+                && !row.getRedefinedList().contains(last());
+        boolean kept = false;
+        for (Subscription subscription : subscriptions) {
+            String consumer = subscription.consumer();
+            ChangeCursor cursor = before.getOrDefault(consumer, ChangeCursor.at(consumer, false, last()));
+            cursors.put(consumer, cursor);
+            ByteBuffer replaced = tx.get(ChangeRows.DEFINITIONS, ChangeRows.definition(bucket, consumer));
+            if (mayKeep
+                    && cursor.position() < last()
+                    && replaced != null
+                    && !replaced.equals(subscription.definition())) {
+                tx.put(ChangeRows.DEFINITIONS, ChangeRows.definition(bucket, consumer, last()), replaced);
+                kept = true;
+            }
+            tx.put(ChangeRows.DEFINITIONS, ChangeRows.definition(bucket, consumer), subscription.definition());
+        }
+        before.keySet().removeAll(cursors.keySet());
+        for (String removed : before.keySet()) {
+            tx.delete(ChangeRows.DEFINITIONS, ChangeRows.definition(bucket, removed));
+            row.getRedefinedList()
+                    .forEach(end -> tx.delete(ChangeRows.DEFINITIONS, ChangeRows.definition(bucket, removed, end)));
+        }
+        if (kept) {
+            row.addRedefined(last());
+        }
+    }
+
+    /** A definition, and the last entry to which it applies. */
+    record Defined(ByteBuffer definition, long last) {}
+
+    /** The definition of a consumer for the entry after a number; an empty one for a watch. */
+    Defined definitionAfter(String consumer, long number) {
+        for (long end : row.getRedefinedList()) {
+            ByteBuffer earlier = end > number
+                    ? rows.get(ChangeRows.DEFINITIONS, ChangeRows.definition(bucket, consumer, end))
+                    : null;
+            if (earlier != null) {
+                return new Defined(earlier, end);
+            }
+        }
+        ByteBuffer current = rows.get(ChangeRows.DEFINITIONS, ChangeRows.definition(bucket, consumer));
+        return new Defined(Objects.requireNonNullElse(current, ByteBuffer.allocate(0)), last());
+    }
+
+    /** A consumer of a deleted bucket is not told of a loss alone, because its log would otherwise never end. */
+    boolean isBehind(ChangeCursor cursor) {
+        return !cursor.watch() && cursor.position() < last() && !(isClosed() && trimmed() == last());
+    }
+
+    ChangeMessages.ChangeRow entry(long number) {
+        ChangeMessages.ChangeRow entry = rows.get(ChangeRows.ENTRIES, ChangeRows.entry(bucket, number));
+        if (entry == null) {
+            throw new InvariantViolation("the change log of bucket " + bucket.value() + " lacks entry " + number);
+        }
+        return entry;
+    }
+
+    long millisOf(long number) {
+        return ObjectChange.fromMessage(entry(number).getChange()).millis();
+    }
+
+    /** Appends keep the logs at their limit, so this holds only after the limit was lowered. */
+    private boolean isLongestOverTheLimit() {
+        ChangeTotals totals = totals(rows);
+        return totals.bytes() - bytes(stored) + bytes(row) > totals.maxBytes()
+                && bytes(stored) >= totals.longestBytes();
+    }
+
+    private static long bytes(ChangeMessages.ChangeLogRowOrBuilder log) {
+        return log.getEndOffset() - log.getStartOffset();
+    }
+
+    private long acknowledged() {
+        return cursors.values().stream().mapToLong(ChangeCursor::position).min().orElse(last());
+    }
+
+    /** Deletes the expired watches, and a batch of the entries that are acknowledged, too old, or over the limit. */
+    void trim(Transaction tx, Stamp stamp) {
+        cursors.values().removeIf(cursor -> cursor.watch() && cursor.leaseMillis() <= stamp.nowMillis());
+        long limit = Math.min(last(), trimmed() + StateLimits.MAX_TRIMMED);
+        trimTo(tx, Math.min(acknowledged(), limit));
+        long oldest = stamp.nowMillis() - StateLimits.CHANGE_RETENTION.toMillis();
+        while (trimmed() < limit && (isLongestOverTheLimit() || millisOf(trimmed() + 1) < oldest)) {
+            trimTo(tx, trimmed() + 1);
+        }
+    }
+
+    private void trimTo(Transaction tx, long number) {
+        if (number > trimmed()) {
+            row.setStartOffset(entry(number).getEndOffset());
+            for (long each = trimmed() + 1; each <= number; each++) {
+                tx.delete(ChangeRows.ENTRIES, ChangeRows.entry(bucket, each));
+            }
+            row.setTrimmed(number);
+            List<Long> ends = List.copyOf(row.getRedefinedList());
+            row.clearRedefined();
+            for (long end : ends) {
+                if (end > number) {
+                    row.addRedefined(end);
+                } else {
+                    cursors.keySet()
+                            .forEach(consumer ->
+                                    tx.delete(ChangeRows.DEFINITIONS, ChangeRows.definition(bucket, consumer, end)));
+                }
+            }
+        }
+    }
+
+    /** @param tended whether the command has just trimmed it, so that the next trim can wait */
+    void save(Transaction tx, Stamp stamp, boolean tended) {
+        cursors.values().forEach(cursor -> row.addCursors(cursor.toMessage()));
+        schedule(stamp, tended);
+        if (stored.hasDueMillis() != row.hasDueMillis() || stored.getDueMillis() != row.getDueMillis()) {
+            if (stored.hasDueMillis()) {
+                tx.delete(ChangeRows.DUE, ChangeRows.due(stored.getDueMillis(), bucket.value()));
+            }
+            if (row.hasDueMillis()) {
+                tx.put(ChangeRows.DUE, ChangeRows.due(row.getDueMillis(), bucket.value()), true);
+            }
+        }
+        tx.put(ChangeRows.LOGS, ChangeRows.log(bucket), row.build());
+        ChangeTotals totals = totals(tx);
+        boolean longest = totals.longest() == bucket.value() || bytes(row) > totals.longestBytes();
+        long longestBytes = longest ? bytes(row) : totals.longestBytes();
+        tx.put(
+                ChangeRows.TOTALS,
+                ChangeRows.totals(),
+                new ChangeTotals(
+                        totals.subscribedLogs()
+                                + Integer.signum(row.getCursorsCount())
+                                - Integer.signum(stored.getCursorsCount()),
+                        totals.bytes() + bytes(row) - bytes(stored),
+                        totals.maxBytes(),
+                        longestBytes == 0 ? 0 : longest ? bucket.value() : totals.longest(),
+                        longestBytes));
+    }
+
+    private void schedule(Stamp stamp, boolean tended) {
+        List<ChangeCursor> behind =
+                cursors.values().stream().filter(this::isBehind).toList();
+        if (!behind.isEmpty()) {
+            row.setDueMillis(
+                    behind.stream().mapToLong(ChangeCursor::retryMillis).min().orElseThrow());
+        } else if (acknowledged() > trimmed()) {
+            row.setDueMillis(0);
+        } else if (cursors.values().stream().noneMatch(cursor -> cursor.watch() || isClosed())) {
+            row.clearDueMillis();
+        } else if (tended || !row.hasDueMillis()) {
+            row.setDueMillis(stamp.nowMillis() + TRIM_PERIOD.toMillis());
+        }
+    }
+}

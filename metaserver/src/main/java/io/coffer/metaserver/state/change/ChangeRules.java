@@ -1,0 +1,133 @@
+package io.coffer.metaserver.state.change;
+
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.change.ChangeCommand;
+import io.coffer.common.metadata.change.ChangeCursor;
+import io.coffer.common.metadata.change.Subscription;
+import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.StateLimits;
+import io.coffer.metaserver.store.Transaction;
+import java.time.Duration;
+import java.util.List;
+
+/** Applies the commands about change logs. The rules of objects append the entries. */
+public final class ChangeRules {
+    private static final Duration FIRST_RETRY = Duration.ofMillis(500);
+    private static final Duration LONGEST_RETRY = Duration.ofSeconds(30);
+    private static final int MAX_DOUBLINGS = 10;
+
+    private ChangeRules() {}
+
+    public static Reply apply(Transaction tx, Stamp stamp, ChangeCommand<?> command) throws RefusedException {
+        return switch (command) {
+            case ChangeCommand.SetSubscriptions c -> subscribe(tx, stamp, c);
+            case ChangeCommand.AdvanceCursor c -> advance(tx, stamp, c);
+            case ChangeCommand.WatchChanges c -> watch(tx, stamp, c);
+            case ChangeCommand.TrimChangeLog c -> trim(tx, stamp, c);
+            case ChangeCommand.LimitChangeLogs(long maxBytes) -> {
+                tx.put(
+                        ChangeRows.TOTALS,
+                        ChangeRows.totals(),
+                        BucketLog.totals(tx).withMaxBytes(maxBytes));
+                yield Reply.DONE;
+            }
+        };
+    }
+
+    private static Reply subscribe(Transaction tx, Stamp stamp, ChangeCommand.SetSubscriptions c)
+            throws RefusedException {
+        if (c.subscriptions().size() > Subscription.MAX_PER_BUCKET) {
+            throw new RefusedException(
+                    Refusal.INVALID_ARGUMENT, "more than " + Subscription.MAX_PER_BUCKET + " subscriptions");
+        }
+        BucketLog log = new BucketLog(tx, c.bucket());
+        if (c.revision() > log.revision()) {
+            log.subscribe(tx, c.revision(), c.subscriptions());
+            log.save(tx, stamp, false);
+        }
+        return Reply.DONE;
+    }
+
+    private static Reply advance(Transaction tx, Stamp stamp, ChangeCommand.AdvanceCursor c) throws RefusedException {
+        BucketLog log = new BucketLog(tx, c.bucket());
+        ChangeCursor cursor = log.cursors().get(c.consumer());
+        if (cursor == null || cursor.watch()) {
+            throw new RefusedException(Refusal.NO_SUCH_ENTITY);
+        }
+        long now = stamp.nowMillis();
+        if (cursor.holder() != c.holder() && now < cursor.leaseMillis()) {
+            throw new RefusedException(Refusal.STALE_EPOCH, "another gateway holds the cursor");
+        }
+        long position = Math.clamp(c.position(), cursor.position(), log.last());
+        boolean advanced = position > cursor.position();
+        boolean failed = !c.failure().isEmpty();
+        int earlierFailures = advanced ? 0 : cursor.failures();
+        long pause =
+                Math.min(FIRST_RETRY.toMillis() << Math.min(earlierFailures, MAX_DOUBLINGS), LONGEST_RETRY.toMillis());
+        return store(
+                tx,
+                stamp,
+                log,
+                new ChangeCursor(
+                        c.consumer(),
+                        false,
+                        position,
+                        c.holder(),
+                        now + ChangeCursor.LEASE.toMillis(),
+                        advanced ? now : cursor.deliveredMillis(),
+                        earlierFailures + (failed ? 1 : 0),
+                        failed || advanced ? c.failure() : cursor.failure(),
+                        failed ? now + pause : 0));
+    }
+
+    private static Reply watch(Transaction tx, Stamp stamp, ChangeCommand.WatchChanges c) throws RefusedException {
+        BucketLog log = new BucketLog(tx, c.bucket());
+        ChangeCursor cursor = log.cursors().get(c.consumer());
+        if (log.revision() == 0 || log.isClosed()) {
+            throw new RefusedException(Refusal.NO_SUCH_BUCKET);
+        }
+        long watches = log.cursors().values().stream()
+                .filter(one -> one.watch() && one.leaseMillis() > stamp.nowMillis())
+                .count();
+        if (cursor == null ? watches >= StateLimits.MAX_WATCHES : !cursor.watch()) {
+            throw new RefusedException(Refusal.ENTITY_IN_USE);
+        }
+        long position = cursor == null ? log.last() : Math.clamp(c.position(), cursor.position(), log.last());
+        return store(
+                tx,
+                stamp,
+                log,
+                new ChangeCursor(
+                        c.consumer(),
+                        true,
+                        position,
+                        0,
+                        stamp.nowMillis() + ChangeCursor.LEASE.toMillis(),
+                        0,
+                        0,
+                        "",
+                        0));
+    }
+
+    private static Reply store(Transaction tx, Stamp stamp, BucketLog log, ChangeCursor cursor) {
+        log.cursors().put(cursor.consumer(), cursor);
+        log.trim(tx, stamp);
+        log.save(tx, stamp, true);
+        return cursor;
+    }
+
+    private static Reply trim(Transaction tx, Stamp stamp, ChangeCommand.TrimChangeLog c) {
+        BucketLog log = new BucketLog(tx, c.bucket());
+        if (log.revision() == 0) {
+            return Reply.DONE;
+        }
+        if (c.bucketGone() && log.isClosed() && log.cursors().values().stream().noneMatch(log::isBehind)) {
+            log.subscribe(tx, Long.MAX_VALUE, List.of());
+        }
+        log.trim(tx, stamp);
+        log.save(tx, stamp, true);
+        return Reply.DONE;
+    }
+}
