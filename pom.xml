@@ -35,6 +35,7 @@
 
     <!-- Libraries that ship -->
     <acme4j.version>4.0.0</acme4j.version>
+    <amqp-client.version>5.38.0</amqp-client.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <caffeine.version>3.2.3</caffeine.version>
     <errorprone-annotations.version>2.52.0</errorprone-annotations.version>
@@ -48,12 +49,15 @@
     <guava.version>33.8.0-jre</guava.version>
     <!-- The newest whose XML module is on Central. -->
     <jackson.version>3.2.2</jackson.version>
+    <jnats.version>2.26.4</jnats.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <kafka.version>4.4.0</kafka.version>
     <logback.version>1.6.6</logback.version>
     <micrometer.version>1.17.2</micrometer.version>
     <!-- The newest whose native libraries are on Central. -->
     <netty.version>4.2.18.Final</netty.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
+    <paho.version>1.2.5</paho.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.36.2</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
@@ -286,6 +290,45 @@
         <groupId>org.shredzone.acme4j</groupId>
         <artifactId>acme4j-client</artifactId>
         <version>${acme4j.version}</version>
+      </dependency>
+      <!-- The clients of brokers. Their own dependencies serve compression, NKeys and another transport, which are not used. -->
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>kafka-clients</artifactId>
+        <version>${kafka.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.rabbitmq</groupId>
+        <artifactId>amqp-client</artifactId>
+        <version>${amqp-client.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.nats</groupId>
+        <artifactId>jnats</artifactId>
+        <version>${jnats.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.paho</groupId>
+        <artifactId>org.eclipse.paho.client.mqttv3</artifactId>
+        <version>${paho.version}</version>
       </dependency>
       <dependency>
         <groupId>com.nimbusds</groupId>

@@ -142,12 +142,14 @@ tests:
     input_series:
       - {series: 'coffer_audit_failures_total{job="coffer", instance="gw-1", sink="syslog"}', values: 0+2x20}
       - {series: 'coffer_audit_dropped_total{job="coffer", instance="gw-1", sink="syslog", series="changes"}', values: 0 0 3x20}
+      - {series: 'coffer_events_lost_total{job="coffer", instance="gw-1"}', values: 0 0 3x20}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 15m
         exp_samples:
           - {labels: '{alertname="CofferAuditFailing"}', value: 1}
           - {labels: '{alertname="CofferAuditRecordsLost"}', value: 1}
+          - {labels: '{alertname="CofferEventsLost"}', value: 1}
 
   # At minute 21, meta-1, data-1 and gw-1 restart, and meta-2 becomes the leader. Counters begin again at zero.
   - name: Nothing fires through restarts and a change of leader

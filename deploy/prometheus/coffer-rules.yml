@@ -140,6 +140,14 @@ groups:
           summary: 'The audit destination {{ $labels.sink }} has lost records of changes.'
           runbook: docs/operate/alerts.md#cofferauditrecordslost
 
+      - alert: CofferEventsLost
+        expr: sum by (job) (increase(coffer_events_lost_total[1h])) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: 'A target of event notifications has missed changes.'
+          runbook: docs/operate/alerts.md#coffereventslost
+
       - alert: CofferRequestsFailing
         expr: sum by (job) (rate(coffer_s3_requests_seconds_count{status="5xx"}[5m])) / sum by (job) (rate(coffer_s3_requests_seconds_count[5m])) > 0.01
         for: 10m

@@ -6,6 +6,9 @@
   <logger name="io.coffer" level="${COFFER_LOG_LEVEL:-INFO}"/>
   <!-- A store that leaves a hanging directory starts while Ratis still has the old groups registered with JMX, which Coffer does not use. -->
   <logger name="org.apache.ratis.util.JmxRegister" level="OFF"/>
+  <!-- The clients of brokers report every attempt to connect, and the delivery of events reports a failing target once. -->
+  <logger name="org.apache.kafka" level="OFF"/>
+  <logger name="com.rabbitmq" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="log"/>
   </root>

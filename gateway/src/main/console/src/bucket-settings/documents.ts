@@ -18,6 +18,21 @@ const REPEATED: Record<string, string> = {
   "CORSRule.ExposeHeader": "ExposeHeaders",
   "ServerSideEncryptionConfiguration.Rule": "Rules",
   "BlockedEncryptionTypes.EncryptionType": "EncryptionType",
+  "NotificationConfiguration.QueueConfiguration": "QueueConfigurations",
+  "NotificationConfiguration.TopicConfiguration": "TopicConfigurations",
+  "NotificationConfiguration.CloudFunctionConfiguration": "LambdaFunctionConfigurations",
+  "QueueConfiguration.Event": "Events",
+  "TopicConfiguration.Event": "Events",
+  "CloudFunctionConfiguration.Event": "Events",
+  "S3Key.FilterRule": "FilterRules",
+};
+
+/** Single elements that have another name in JSON. */
+const RENAMED: Record<string, string> = {
+  "QueueConfiguration.Queue": "QueueArn",
+  "TopicConfiguration.Topic": "TopicArn",
+  "CloudFunctionConfiguration.CloudFunction": "LambdaFunctionArn",
+  "Filter.S3Key": "Key",
 };
 
 /** Lists that have an element of their own in XML, with the name of their items. */
@@ -38,8 +53,9 @@ export function fromXml(parent: Element): Record<string, unknown> {
   const members: Record<string, unknown> = {};
   for (const [name, elements = []] of Object.entries(Object.groupBy(parent.children, (child) => child.localName))) {
     const values = elements.map(jsonOf);
-    const list = REPEATED[`${parent.localName}.${name}`];
-    members[list ?? name] = list || values.length > 1 ? values : values[0];
+    const path = `${parent.localName}.${name}`;
+    const list = REPEATED[path];
+    members[list ?? RENAMED[path] ?? name] = list || values.length > 1 ? values : values[0];
   }
   const type = parent.getAttributeNS(XSI, "type");
   return type ? { ...members, Type: type } : members;
@@ -70,6 +86,7 @@ export function asXml(name: string, value: unknown): string {
 }
 
 function elementFor(parent: string, member: string): string {
-  const path = Object.keys(REPEATED).find((each) => each.startsWith(`${parent}.`) && REPEATED[each] === member);
+  const names = { ...REPEATED, ...RENAMED };
+  const path = Object.keys(names).find((each) => each.startsWith(`${parent}.`) && names[each] === member);
   return path?.slice(parent.length + 1) ?? member;
 }

@@ -10,6 +10,7 @@ import { Cors } from "./Cors";
 import { Delivery } from "./Delivery";
 import { Encryption } from "./Encryption";
 import { Lifecycle } from "./Lifecycle";
+import { Notifications } from "./Notifications";
 import { ObjectLock } from "./ObjectLock";
 import { Policy } from "./Policy";
 import { PublicAccess } from "./PublicAccess";
@@ -43,6 +44,7 @@ export default function BucketSettings() {
       </Cards>
       <Cards title={t.otherGroup}>
         <LimitCards kind="bucket" name={bucket} />
+        <Notifications />
         <Compression />
         <Tags />
       </Cards>

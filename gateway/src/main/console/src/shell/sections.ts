@@ -15,6 +15,7 @@ import {
   SlidersHorizontal,
   Timer,
   Users,
+  Webhook,
 } from "lucide-react";
 import { type ComponentType, lazy } from "react";
 import type { RouteName } from "../api/admin";
@@ -49,6 +50,13 @@ const groups: SectionGroup[] = [
         icon: ChartLine,
         needs: "GetUsageReport",
         page: lazy(() => import("../usage")),
+      },
+      {
+        path: "/events",
+        title: t.events,
+        icon: Webhook,
+        needs: "ListAccountEventTargets",
+        page: lazy(() => import("../events")),
       },
     ],
   },

@@ -11,6 +11,7 @@ export const de: typeof en = {
   quotas: "Kontingente",
   rateLimits: "Ratenlimits",
   profiles: "Profile",
+  events: "Ereignisse",
   auditLog: "Audit-Protokoll",
   cluster: "Cluster",
   health: {

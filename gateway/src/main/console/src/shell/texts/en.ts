@@ -9,6 +9,7 @@ export const en = {
   quotas: "Quotas",
   rateLimits: "Rate limits",
   profiles: "Profiles",
+  events: "Events",
   auditLog: "Audit log",
   cluster: "Cluster",
   health: {

@@ -11,6 +11,7 @@ export const ko: typeof en = {
   quotas: "할당량",
   rateLimits: "속도 제한",
   profiles: "프로필",
+  events: "이벤트",
   auditLog: "감사 로그",
   cluster: "클러스터",
   health: {

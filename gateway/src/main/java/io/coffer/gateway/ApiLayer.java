@@ -144,6 +144,8 @@ final class ApiLayer {
                 store.protections,
                 access.encryption,
                 features.accessLogs.configurations(),
+                features.events.notifications(),
+                features.events.watches(),
                 parts.random()));
         SystemFiles files = new SystemFiles(
                 store.metadata,
@@ -255,6 +257,7 @@ final class ApiLayer {
                 features.usageReports,
                 features.quotas,
                 features.branding,
+                features.events,
                 parts.readiness(),
                 parts.copied(),
                 parts.metrics(),

@@ -11,6 +11,7 @@ import io.coffer.gateway.feature.delivery.StoredObjects;
 import io.coffer.gateway.feature.delivery.StoredOwners;
 import io.coffer.gateway.feature.delivery.cache.ObjectCache;
 import io.coffer.gateway.feature.domain.Domains;
+import io.coffer.gateway.feature.event.BucketEvents;
 import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.health.HardwareInventory;
@@ -51,6 +52,7 @@ final class FeatureLayer {
     final ClusterHealth health;
     final AlarmDelivery alarmDelivery;
     final StoredBranding branding;
+    final BucketEvents events;
 
     FeatureLayer(Gateway.Settings settings, Gateway.Parts parts, StoreLayer store, AccessLayer access) {
         InstantSource clock = parts.clock();
@@ -110,5 +112,14 @@ final class FeatureLayer {
                 clock));
         alarmDelivery = new AlarmDelivery(parts.alarms(), health::latest, metadata, inspection.peers(), clock);
         branding = new StoredBranding(metadata, clock);
+        events = new BucketEvents(new BucketEvents.Parts(
+                metadata,
+                store.maps,
+                store.bucketService,
+                store.documents,
+                parts.sealer().sealer(),
+                parts.outbound(),
+                clock,
+                parts.secrets()));
     }
 }

@@ -154,6 +154,7 @@ public final class Gateway implements Measured {
                         features.alarmDelivery,
                         features.usage,
                         features.quotaSurvey,
+                        features.events,
                         api.s3)
                 .forEach(metrics::include);
         metrics.include(access.overload, "queue", "overload");
@@ -222,6 +223,11 @@ public final class Gateway implements Measured {
         access.s3Address.listensAt(port);
     }
 
+    /** Ends the responses that would last for minutes. It precedes the stop of the listeners. */
+    public void endWatches() {
+        features.events.watches().end();
+    }
+
     public CertificateInventory certificates() {
         return features.health.certificates();
     }
@@ -261,9 +267,11 @@ public final class Gateway implements Measured {
         AutoCloseable logs = features.accessLogs.start(scheduler, home, share);
         Scheduler.Running coding = StandInRounds.start(scheduler, share, store.metadata, store.maps, store.coder);
         AutoCloseable metering = startMetering(scheduler, Node.Role.GATEWAY);
+        AutoCloseable events = features.events.start(scheduler, self, share);
         Scheduler.Running others = scheduler.start(jobs);
         return () -> {
             try (logs) {
+                events.close();
                 coding.close();
                 store.rewriting.shutdownNow();
                 others.close();

@@ -25,6 +25,7 @@ import io.coffer.gateway.api.s3.operation.bucket.HeadBucket;
 import io.coffer.gateway.api.s3.operation.bucket.ListObjectVersions;
 import io.coffer.gateway.api.s3.operation.bucket.ListObjects;
 import io.coffer.gateway.api.s3.operation.bucket.ListObjectsV2;
+import io.coffer.gateway.api.s3.operation.bucket.ListenBucketNotification;
 import io.coffer.gateway.api.s3.operation.bucket.PutBucketAcl;
 import io.coffer.gateway.api.s3.operation.bucket.PutBucketPolicy;
 import io.coffer.gateway.api.s3.operation.bucket.PutBucketVersioning;
@@ -59,6 +60,8 @@ import io.coffer.gateway.api.s3.operation.object.RenameObject;
 import io.coffer.gateway.api.s3.operation.service.ListBuckets;
 import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.feature.accesslog.LogConfigurations;
+import io.coffer.gateway.feature.event.Notifications;
+import io.coffer.gateway.feature.event.Watches;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
@@ -100,6 +103,8 @@ public final class OperationCatalog {
             Protections protections,
             ObjectEncryption encryption,
             LogConfigurations logs,
+            Notifications notifications,
+            Watches watches,
             Supplier<RandomGenerator> random) {}
 
     /** @param limits what of it isn't offered; empty when all of it is */
@@ -198,12 +203,21 @@ public final class OperationCatalog {
                 "Kontenum, Wasabi: deletes a bucket with its contents, except for locked versions; returns 204 when it is gone, or 202 while the"
                         + " deletion continues in the background; needs `s3:ForceDeleteBucket` as well");
 
+        extend(
+                new ListenBucketNotification(buckets, parts.watches()),
+                "MinIO: streams the events of a bucket to [`mc watch`](../use/events.md#watch-a-bucket)");
         for (Operation tags : new ResourceTags(metadata, buckets, parts.documents(), parts.buckets()).operations()) {
             extend(tags, "Amazon's [S3 Control](dialects.md#other-apis), for the tags of buckets");
         }
 
         BucketConfigurations.Parts configured = new BucketConfigurations.Parts(
-                parts.documents(), parts.buckets(), lists, encryption, parts.logs(), parts.random());
+                parts.documents(),
+                parts.buckets(),
+                lists,
+                encryption,
+                parts.logs(),
+                parts.notifications(),
+                parts.random());
         BucketConfigurations.all(buckets, configured).forEach(row -> offer(row.operation(), row.limits()));
     }
 

@@ -18,6 +18,8 @@ public final class CatalogFixture {
             null,
             null,
             null,
+            null,
+            null,
             null));
 
     private CatalogFixture() {}

@@ -49,6 +49,7 @@ class PrivilegeMatrixTest {
             DeleteObject                                s3:DeleteObject/s3:DeleteObjectVersion own:WRITE
             DeleteObjectTagging                         s3:DeleteObjectTagging/s3:DeleteObjectVersionTagging -
             DeletePublicAccessBlock                     s3:PutBucketPublicAccessBlock -
+            ListenBucketNotification                    s3:ListBucket bucket:READ s3:ListenBucketNotification -
             ForceDeleteBucket                           s3:DeleteBucket - s3:ForceDeleteBucket -
             GetBucketAbac                               s3:GetBucketAbac -
             GetBucketAccelerateConfiguration            s3:GetAccelerateConfiguration -

@@ -83,6 +83,9 @@ final class ArchitectureTest {
             Map.entry("acme4j", Set.of("org.shredzone.acme4j..")),
             Map.entry("UnboundID", Set.of("com.unboundid..")),
             Map.entry("Jakarta Mail", Set.of("jakarta.mail..", "org.eclipse.angus..")),
+            Map.entry(
+                    "broker clients",
+                    Set.of("org.apache.kafka..", "com.rabbitmq..", "io.nats..", "org.eclipse.paho..")),
             Map.entry("Zstandard", Set.of("com.github.luben.zstd..")),
             Map.entry("Caffeine", Set.of("com.github.benmanes.caffeine..")),
             Map.entry("picocli", Set.of("picocli..")),
@@ -227,7 +230,9 @@ final class ArchitectureTest {
                         "StoreClient",
                         "SharedSecret",
                         "VaultClient",
-                        "ClusterLayout"); // It reads its own file.
+                        "ClusterLayout", // It and the next two read their own stored data.
+                        "EventRules",
+                        "EventTargets");
     }
 
     /** A second copy of the rules could call a member complete that lacks an acknowledged extent. */

@@ -34,6 +34,7 @@ public enum JobKind {
             Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Follows changes to custom domains and their certificates."),
     DRIVE_RECORDS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the model, serial number and slot of each disk."),
     ERASURE_CODING(Ownership.SHARE, Pause.ALLOWED, "extents", "Erasure-codes temporarily replicated extents."),
+    EVENT_DELIVERY(Ownership.SHARE, Pause.ALLOWED, "", "Sends the events of buckets to their targets."),
     GROUP_MEMBERSHIP(Ownership.LEADER, Pause.REFUSED, "", "Moves the members and leaders of metadata groups."),
     GROUP_VERSIONS(Ownership.LEADER, Pause.REFUSED, "", "Raises metadata groups to the cluster version."),
     HARDWARE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Reads the drives and sensors of a dataserver's host."),

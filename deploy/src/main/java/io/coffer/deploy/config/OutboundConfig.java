@@ -7,9 +7,9 @@ import java.util.List;
 /**
  * The networks that outbound connections may reach.
  *
- * @param forbidden addresses and ranges that are never contacted for identity providers, directories, alarms, ACME or the audit log. See
+ * @param forbidden addresses and ranges that are never contacted for identity providers, directories, alarms, events, ACME or the audit log. See
  *     docs/deploy/configure.md#forbidden-networks
- * @param allowedForTenants loopback and private addresses and ranges in which tenants may have their identity providers
+ * @param allowedForTenants loopback and private addresses and ranges in which tenants may have their identity providers and webhooks
  */
 public record OutboundConfig(List<String> forbidden, List<String> allowedForTenants) {
     public OutboundConfig() {

@@ -95,6 +95,7 @@ public final class GatewayEndpoints {
         Stream.concat(Stream.of(admin, s3), sites.stream())
                 .forEach(server -> gateway.certificates().include(() -> certificatesOf(server, gateway.domains())));
         parts.context().resources().add(parts.context().scheduler().start(acme.jobs()));
+        parts.context().resources().<AutoCloseable>add(gateway::endWatches);
     }
 
     /** The certificates from files that a server presents now. Those of domains and from ACME belong to the cluster, which lists them once. */

@@ -118,7 +118,7 @@ class BucketConfigurationReadIT {
     void anEmptyDocumentSwitchesOff(String query, String root, String element) {
         assertThat(put(query, "<" + root + "/>").status()).isEqualTo(200);
         assertThat(put(query, "<" + root + "> </" + root + ">").status()).isEqualTo(200);
-        assertRefused(501, "NotImplemented", put(query, "<" + root + "><" + element + "/></" + root + ">"));
+        assertRefused(400, "MalformedXML", put(query, "<" + root + "><" + element + "/></" + root + ">"));
         assertRefused(400, "MalformedXML", put(query, "<Other/>"));
     }
 

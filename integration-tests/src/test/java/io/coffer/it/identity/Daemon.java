@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 
 /** A server from one of Debian's packages, as a child process that listens on loopback. */
-final class Daemon implements AutoCloseable {
+public final class Daemon implements AutoCloseable {
     private static final int LAST_PORT = 11_999;
     private static final AtomicInteger NEXT_PORT =
             new AtomicInteger(10_000 + (int) (ProcessHandle.current().pid() % 190) * 10);
@@ -22,7 +22,7 @@ final class Daemon implements AutoCloseable {
     private final Process process;
 
     /** Starts the command and waits until the port takes connections. */
-    Daemon(Path log, int port, String... command) throws IOException {
+    public Daemon(Path log, int port, String... command) throws IOException {
         this(log, "127.0.0.1", port, command);
     }
 
@@ -46,12 +46,12 @@ final class Daemon implements AutoCloseable {
     }
 
     /** Skips the test if a file of a package is missing. */
-    static void assumeInstalled(String file, String debianPackage) {
+    public static void assumeInstalled(String file, String debianPackage) {
         assumeTrue(Files.exists(Path.of(file)), "the package " + debianPackage + " is not installed");
     }
 
     /** A port below those that the system gives to connections and other tests, since it is chosen long before it is used. */
-    static int freePort() throws IOException {
+    public static int freePort() throws IOException {
         while (NEXT_PORT.get() < LAST_PORT) {
             try (ServerSocket socket =
                     new ServerSocket(NEXT_PORT.incrementAndGet(), 1, InetAddress.getByName("127.0.0.1"))) {
@@ -73,6 +73,7 @@ final class Daemon implements AutoCloseable {
 
     @Override
     public void close() {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly().onExit().join();
     }
 }

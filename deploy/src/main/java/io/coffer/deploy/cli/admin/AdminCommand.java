@@ -64,6 +64,7 @@ public final class AdminCommand implements Callable<Integer> {
             BrandingCommand.class,
             CertificateCommand.class,
             DomainCommand.class,
+            EventCommand.class,
             ListingCommands.Regions.class,
             NodeCommand.Nodes.class,
             NodeCommand.Metaservers.class,

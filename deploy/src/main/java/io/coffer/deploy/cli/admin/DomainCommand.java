@@ -1,9 +1,5 @@
 package io.coffer.deploy.cli.admin;
 
-import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.text.SavedText;
-import java.io.File;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -17,9 +13,6 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class DomainCommand extends Noun {
-    /** A chain and its key must fit into one request. */
-    private static final int MAX_PEM_BYTES = 30 * 1024;
-
     private static final String CHAIN = "The chain in PEM, the domain's certificate first.";
     private static final String KEY = "Its private key in PEM, unless the chain's file has it.";
 
@@ -39,7 +32,17 @@ final class DomainCommand extends Noun {
             throws AdminFailure {
         return send(
                 "POST",
-                given("name", name, "bucket", bucket, "kind", kind, "certificate", read(certificate), "key", read(key)),
+                given(
+                        "name",
+                        name,
+                        "bucket",
+                        bucket,
+                        "kind",
+                        kind,
+                        "certificate",
+                        PemFile.read(certificate),
+                        "key",
+                        PemFile.read(key)),
                 "domains");
     }
 
@@ -63,7 +66,12 @@ final class DomainCommand extends Noun {
                     String certificate,
             @Option(names = "--key", paramLabel = "FILE", defaultValue = "", description = KEY) String key)
             throws AdminFailure {
-        return send("PUT", given("certificate", read(certificate), "key", read(key)), "domains", name, "certificate");
+        return send(
+                "PUT",
+                given("certificate", PemFile.read(certificate), "key", PemFile.read(key)),
+                "domains",
+                name,
+                "certificate");
     }
 
     @Command(
@@ -81,24 +89,5 @@ final class DomainCommand extends Noun {
             mixinStandardHelpOptions = true)
     int remove(@Parameters(paramLabel = "DOMAIN") String name) throws AdminFailure {
         return tell("DELETE", "domains", name);
-    }
-
-    /** The text of a file; empty if none is named. */
-    private static String read(String name) throws AdminFailure {
-        if (name.isEmpty()) {
-            return "";
-        }
-        File file = new File(name).getAbsoluteFile();
-        String text;
-        try {
-            text = SavedText.strip(SavedText.decodeLeniently(
-                    RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_PEM_BYTES)));
-        } catch (IOException e) {
-            throw new AdminFailure("can't read " + name + ": " + e.getMessage());
-        }
-        if (text.isEmpty()) {
-            throw new AdminFailure(name + " is empty");
-        }
-        return text;
     }
 }

@@ -32,7 +32,12 @@ final class CanonicalRequest {
      * @param payload the value of {@code x-amz-content-sha256}
      */
     static String of(Request request, List<String> signedHeaders, String payload) {
-        return of(request, request.headers(), signedHeaders, payload);
+        return of(request, request.headers(), signedHeaders, payload, ORDER);
+    }
+
+    /** The same as MinIO's clients build it: they do not sort the values of a repeated parameter. */
+    static String withValuesAsSent(Request request, List<String> signedHeaders, String payload) {
+        return of(request, request.headers(), signedHeaders, payload, Comparator.comparing(Encoded::name));
     }
 
     /**
@@ -44,14 +49,15 @@ final class CanonicalRequest {
                 .addAll(request.headers().without("cookie"::equals))
                 .addIfPresent("Cookie", request.headers().contains("Cookie") ? Redaction.HIDDEN : null)
                 .build();
-        return of(request, headers, signedHeaders, payload);
+        return of(request, headers, signedHeaders, payload, ORDER);
     }
 
-    private static String of(Request request, Headers headers, List<String> signedHeaders, String payload) {
+    private static String of(
+            Request request, Headers headers, List<String> signedHeaders, String payload, Comparator<Encoded> order) {
         StringBuilder out = new StringBuilder(TYPICAL_LENGTH);
         out.append(request.method()).append('\n');
         out.append(UriEncoding.path(request.path())).append('\n');
-        appendQuery(out, request.query());
+        appendQuery(out, request.query(), order);
         out.append('\n');
         for (String name : signedHeaders) {
             out.append(name).append(':');
@@ -68,7 +74,7 @@ final class CanonicalRequest {
         return out.append('\n').append(payload).toString();
     }
 
-    private static void appendQuery(StringBuilder out, QueryParameters query) {
+    private static void appendQuery(StringBuilder out, QueryParameters query, Comparator<Encoded> order) {
         List<QueryParameters.Parameter> parameters = query.list();
         if (parameters.isEmpty()) {
             return;
@@ -80,7 +86,7 @@ final class CanonicalRequest {
                         new Encoded(UriEncoding.component(parameter.name()), UriEncoding.component(parameter.value())));
             }
         }
-        encoded.sort(ORDER);
+        encoded.sort(order);
         for (int i = 0; i < encoded.size(); i++) {
             if (i > 0) {
                 out.append('&');

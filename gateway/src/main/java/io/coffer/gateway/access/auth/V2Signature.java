@@ -165,7 +165,7 @@ final class V2Signature {
         TreeMap<String, String> signed = new TreeMap<>();
         for (QueryParameters.Parameter parameter : query.list()) {
             String name = parameter.name();
-            if (Subresources.ALL.contains(name)
+            if (Subresources.includes(parameter)
                     || SIGNED_PARAMETERS.contains(name)
                     || dialects && name.equals(POSITION)) {
                 signed.putIfAbsent(name, parameter.value());

@@ -2,6 +2,7 @@ package io.coffer.gateway.access.auth;
 
 import io.coffer.gateway.access.request.Authentication;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.request.Subresources;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Header;
@@ -149,7 +150,12 @@ final class V4Verifier {
         String canonical = CanonicalRequest.of(request, claim.signedHeaders(), payload);
         String stringToSign = stringToSign(time, scope, canonical);
         SigningKeys.Signer signer = signingKeys.signer(scope, candidates, stringToSign, claim.signature());
-        if (signer == null || !claim.headersAreCanonical()) {
+        if (signer == null && request.query().all(Subresources.EVENTS).size() > 1) {
+            String asSent = CanonicalRequest.withValuesAsSent(request, claim.signedHeaders(), payload);
+            signer = signingKeys.signer(scope, candidates, stringToSign(time, scope, asSent), claim.signature());
+        }
+        SigningKeys.Signer found = signer;
+        if (found == null || !claim.headersAreCanonical()) {
             RequestException mismatch = AuthErrors.mismatch(
                     scope.accessKey(),
                     stringToSign,
@@ -163,9 +169,9 @@ final class V4Verifier {
             }
             throw mismatch;
         }
-        Identity identity = KnownKeys.holder(signer.credential());
-        PayloadCheck check = PayloadDeclaration.check(
-                payload, () -> new V4ChunkSigner(signer.key(), time, scope, claim.signature()));
+        Identity identity = KnownKeys.holder(found.credential());
+        PayloadCheck check =
+                PayloadDeclaration.check(payload, () -> new V4ChunkSigner(found.key(), time, scope, claim.signature()));
         return new Authentication(identity, check, QueryHeaders.of(request));
     }
 

@@ -9,6 +9,9 @@ import java.util.TreeSet;
  * href="https://docs.aws.amazon.com/AmazonS3/latest/API/API_Operations.html">S3: operations</a>
  */
 public final class Subresources {
+    /** MinIO's. It counts only with the name of an event as its value, because links to objects may have such a parameter of their own. */
+    public static final String EVENTS = "events";
+
     public static final Set<String> ALL = Set.of(
             "abac",
             "accelerate",
@@ -21,6 +24,7 @@ public final class Subresources {
             "cors",
             "delete",
             "encryption",
+            EVENTS,
             "force_delete",
             "intelligent-tiering",
             "inventory",
@@ -61,7 +65,7 @@ public final class Subresources {
     public static Set<String> in(QueryParameters query) {
         Set<String> found = null;
         for (QueryParameters.Parameter parameter : query.list()) {
-            if (ALL.contains(parameter.name())) {
+            if (includes(parameter)) {
                 if (found == null) {
                     found = new TreeSet<>();
                 }
@@ -69,5 +73,10 @@ public final class Subresources {
             }
         }
         return found == null ? Set.of() : found;
+    }
+
+    public static boolean includes(QueryParameters.Parameter parameter) {
+        return ALL.contains(parameter.name())
+                && (!parameter.name().equals(EVENTS) || parameter.value().startsWith("s3:"));
     }
 }

@@ -2,6 +2,7 @@ package io.coffer.gateway.api.admin;
 
 import io.coffer.gateway.api.admin.cluster.ClusterRoutes;
 import io.coffer.gateway.api.admin.delivery.DeliveryRoutes;
+import io.coffer.gateway.api.admin.event.EventRoutes;
 import io.coffer.gateway.api.admin.host.HostRoutes;
 import io.coffer.gateway.api.admin.identity.IdentityRoutes;
 import io.coffer.gateway.api.admin.inspect.InspectionRoutes;
@@ -40,6 +41,7 @@ final class AdminRoutes {
         routes.addAll(QuotaRoutes.of(parts, reach));
         routes.addAll(UsageRoutes.of(parts, reach));
         routes.addAll(HostRoutes.of(parts));
+        routes.addAll(EventRoutes.of(parts, reach));
         routes.addAll(InspectionRoutes.of(parts, reach));
         routes.addAll(SupportRoutes.of(parts, routes));
         routes.addAll(ClusterRoutes.of(parts));

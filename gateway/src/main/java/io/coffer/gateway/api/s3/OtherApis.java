@@ -2,6 +2,7 @@ package io.coffer.gateway.api.s3;
 
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.request.Subresources;
 import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.api.s3.operation.bucket.ResourceTags;
 import io.coffer.gateway.core.error.RequestError;
@@ -18,8 +19,6 @@ final class OtherApis {
 
     /** Parameters of the service and of buckets. Without its parameter, such a request would list, create or delete a bucket. */
     private static final Map<String, String> ON_BUCKETS = Map.of(
-            "events",
-            "MinIO's stream of events",
             "replication-check",
             REPLICATION,
             "replication-metrics",
@@ -67,6 +66,13 @@ final class OtherApis {
             throw new RequestException(
                     RequestError.NOT_IMPLEMENTED, "Of S3 Control, this server offers only the tags of buckets.");
         }
+        if (parsed.query().first(Subresources.EVENTS) != null
+                && !(parsed.target() instanceof Target.ObjectTarget)
+                && !isWatch(parsed)) {
+            throw new RequestException(
+                    RequestError.NOT_IMPLEMENTED,
+                    "The stream of events needs a GET of one bucket, and the names of events.");
+        }
         Map<String, String> features = parsed.target() instanceof Target.ObjectTarget ? ON_OBJECTS : ON_BUCKETS;
         for (QueryParameters.Parameter parameter : parsed.query().list()) {
             String feature = features.get(parameter.name());
@@ -74,5 +80,11 @@ final class OtherApis {
                 throw new RequestException(RequestError.NOT_IMPLEMENTED, feature + " is not offered by this server.");
             }
         }
+    }
+
+    private static boolean isWatch(Request parsed) {
+        return parsed.target() instanceof Target.BucketTarget
+                && (parsed.method().equals("GET") || parsed.method().equals("OPTIONS"))
+                && Subresources.in(parsed.query()).contains(Subresources.EVENTS);
     }
 }

@@ -480,7 +480,7 @@ public final class S3Service implements ExchangeHandler, Measured {
         Request request = decided;
         for (int decisions = 1; ; decisions++) {
             try {
-                return operation.handle(request);
+                return Attribution.handle(operation, request);
             } catch (RequestException e) {
                 boolean again = e.error() == RequestError.SERVICE_UNAVAILABLE
                         && !request.permit().equals(Permit.ANY)

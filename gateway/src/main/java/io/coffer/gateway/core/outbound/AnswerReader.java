@@ -36,7 +36,7 @@ final class AnswerReader {
             status = Integer.parseInt(matching(STATUS_LINE, line()).group(1));
             headers = headers();
         } while (status < 200);
-        if (status != 204 && status != 304) {
+        if (status != 204 && status != 304 && maxBodyBytes != WebClient.NO_BODY) {
             readBody(headers);
         }
         return new WebAnswer(status, headers, body.toByteArray());

@@ -20,6 +20,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
@@ -106,6 +107,14 @@ public final class Trust {
     /** For a library that starts TLS on a connection by itself. The library must check the host's name. */
     public SSLSocketFactory sockets() {
         return context == null ? (SSLSocketFactory) SSLSocketFactory.getDefault() : context.getSocketFactory();
+    }
+
+    /** For a library that takes a context, and does not check the server's name by itself. */
+    public SSLContext checkingNames() throws GeneralSecurityException {
+        SSLContext checking = SSLContext.getInstance("TLS");
+        TrustManager chains = (managers == null ? managersOf(null) : managers)[0];
+        checking.init(null, new TrustManager[] {new NameCheck((X509ExtendedTrustManager) chains)}, null);
+        return checking;
     }
 
     /** For the HTTP client of the JDK; empty if its default context applies. */

@@ -21,6 +21,9 @@ import java.util.concurrent.TimeoutException;
  * the resolver answers. Messages of exceptions name the host, but never the path, the query or a header. Thread-safe.
  */
 public final class WebClient {
+    /** As the longest body, it has the body of every answer ignored. */
+    public static final int NO_BODY = -1;
+
     private static final int MAX_PORT = 65_535;
 
     private final OutboundGuard guard;

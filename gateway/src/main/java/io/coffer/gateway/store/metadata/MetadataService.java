@@ -174,7 +174,10 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
         return routed(
                 bucket,
                 key,
-                partition -> allowances.submit(bucket.id(), partition.group(), command.apply(ref(bucket, partition))));
+                partition -> allowances.submit(
+                        bucket.id(),
+                        partition.group(),
+                        command.apply(RequestOrigin.addTo(bucket, ref(bucket, partition)))));
     }
 
     /** Asks one group, without routing. */

@@ -249,6 +249,19 @@ public final class BucketService {
         }
     }
 
+    /** Whether a document is stored by now, which a cached bucket may not show. */
+    public boolean has(Bucket bucket, DocumentKind kind) throws RequestException {
+        try {
+            return metadata.query(new BucketQuery.GetBucketById(bucket.id()))
+                    .bucket()
+                    .settings()
+                    .documents()
+                    .containsKey(kind);
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
     private @Nullable BucketDocumentReply stored(Bucket bucket, DocumentKind kind)
             throws RefusedException, RequestException {
         try {

@@ -53,6 +53,7 @@ import io.coffer.gateway.feature.delivery.PublicAddresses;
 import io.coffer.gateway.feature.delivery.StoredObjects;
 import io.coffer.gateway.feature.delivery.StoredOwners;
 import io.coffer.gateway.feature.domain.Domains;
+import io.coffer.gateway.feature.event.BucketEvents;
 import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.health.HardwareInventory;
@@ -229,6 +230,15 @@ abstract class AdminFixture {
             new UsageReports(metadata, clock),
             quotas,
             new StoredBranding(metadata, clock),
+            new BucketEvents(new BucketEvents.Parts(
+                    metadata,
+                    new ClusterMapCache(metadata, clock),
+                    new BucketService(metadata, new BucketCache(metadata, clock)),
+                    new BucketDocuments(metadata, new BucketCache(metadata, clock)),
+                    sealer.sealer(),
+                    Outbound.DEFAULT,
+                    clock,
+                    new SecureRandom())),
             () -> notReady,
             () -> copied,
             () -> "coffer_up 1\n",

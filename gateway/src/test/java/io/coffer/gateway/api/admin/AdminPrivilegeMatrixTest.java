@@ -253,6 +253,17 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FO        GET support-bundle?node=none
             -*        GET branding
             F         PUT branding {}
+            FOR       GET event-targets
+            F         PUT event-targets/t {'url':'kafka://broker/topic'}
+            F         DELETE event-targets/t
+            FO        POST event-targets/t/test
+            FORTAL    GET accounts/lab/event-targets
+            FTAL      PUT accounts/lab/event-targets/t {'url':'https://hooks.example.org/'}
+            FTAL      DELETE accounts/lab/event-targets/t
+            FTAL      POST accounts/lab/event-targets/t/test
+            FOR       GET events
+            F         PUT events {'maxBytes':1}
+            FORTAL    GET buckets/lab-data/events
             FOR       GET prices
             F         PUT prices/2030-01 {'currency':'EUR'}
             F         DELETE prices/2030-01

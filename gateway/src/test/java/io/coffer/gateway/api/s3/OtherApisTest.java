@@ -108,8 +108,9 @@ final class OtherApisTest {
 
     @ParameterizedTest
     @CsvSource({
-        "GET, /photos/?events=s3%3AObjectCreated%3A%2A&ping=10, stream of events",
         "GET, /?events=s3%3AObjectCreated%3A%2A, stream of events",
+        "DELETE, /photos?events=, stream of events",
+        "DELETE, /photos?events=s3%3AObjectCreated%3A%2A, stream of events",
         "PUT, /photos?replication-reset, control of replication",
         "DELETE, /photos?mdsearch, search of metadata",
         "GET, /photos/k?lambdaArn=a, transformation of objects"

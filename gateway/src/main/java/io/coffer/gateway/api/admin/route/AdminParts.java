@@ -20,6 +20,7 @@ import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.branding.StoredBranding;
 import io.coffer.gateway.feature.domain.Domains;
+import io.coffer.gateway.feature.event.BucketEvents;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.inspect.Inspection;
@@ -87,6 +88,7 @@ public record AdminParts(
         UsageReports usage,
         Quotas quotas,
         StoredBranding branding,
+        BucketEvents events,
         Supplier<Optional<String>> readiness,
         BooleanSupplier copied,
         Supplier<String> metrics,

@@ -15,6 +15,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.feature.accesslog.LogConfigurations;
+import io.coffer.gateway.feature.event.Notifications;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.object.BucketService;
 import java.io.IOException;
@@ -40,6 +41,9 @@ public final class BucketConfigurations {
     /** Amazon's bound of a whole website configuration. */
     private static final int MAX_WEBSITE_BYTES = 128 << 10;
 
+    /** 100 rules with long filters. */
+    private static final int MAX_NOTIFICATION_BYTES = 128 << 10;
+
     private static final int OK = 200;
     private static final int NO_CONTENT = 204;
 
@@ -57,6 +61,7 @@ public final class BucketConfigurations {
             AccessLists lists,
             ObjectEncryption encryption,
             LogConfigurations logs,
+            Notifications notifications,
             Supplier<RandomGenerator> random) {}
 
     /**
@@ -124,6 +129,14 @@ public final class BucketConfigurations {
         entry("logging", new LoggingCodec(parts.logs()))
                 .get("GetBucketLogging", "s3:GetBucketLogging", null)
                 .put("PutBucketLogging", "s3:PutBucketLogging", Documents::readRequired, S3Limits.MAX_LIST_BYTES);
+        entry("notification", new NotificationCodec(parts.notifications()))
+                .get("GetBucketNotificationConfiguration", "s3:GetBucketNotification", null)
+                .put(
+                        "PutBucketNotificationConfiguration",
+                        "s3:PutBucketNotification",
+                        Documents::readRequired,
+                        MAX_NOTIFICATION_BYTES)
+                .but("ARNs name [event targets](../use/events.md), rules may overlap, and there is no EventBridge");
         entry("object-lock", new ObjectLockCodec(changes))
                 .get(
                         "GetObjectLockConfiguration",

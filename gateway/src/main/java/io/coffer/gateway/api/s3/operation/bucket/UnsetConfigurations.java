@@ -1,17 +1,14 @@
 package io.coffer.gateway.api.s3.operation.bucket;
 
-import io.coffer.gateway.access.request.Documents;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
-import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.api.s3.operation.bucket.BucketConfigurations.Row;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
-import io.coffer.gateway.core.xml.EmptyDocument;
 import io.coffer.gateway.core.xml.XmlWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -25,7 +22,6 @@ import java.util.Set;
 final class UnsetConfigurations {
     private static final String CANT_BE_SET = "always reports that nothing is configured";
     private static final String NOTHING_TO_DELETE = "succeeds, because nothing can be configured";
-    private static final String OFF_ONLY = "accepts only an empty document, which disables notifications";
 
     private static final int OK = 200;
     private static final int NO_CONTENT = 204;
@@ -46,14 +42,6 @@ final class UnsetConfigurations {
     private void fill() {
         XmlWriter abac = new XmlWriter().root("AbacStatus").element("Status", "Disabled");
         told("GetBucketAbac", "abac", "s3:GetBucketAbac", abac.close("AbacStatus"));
-
-        XmlWriter notification = new XmlWriter().rootElement("NotificationConfiguration", "");
-        told("GetBucketNotificationConfiguration", "notification", "s3:GetBucketNotification", notification);
-        off(
-                "PutBucketNotificationConfiguration",
-                "notification",
-                "s3:PutBucketNotification",
-                "NotificationConfiguration");
 
         String table = "s3:GetBucketMetadataTableConfiguration";
         RequestError noTable = RequestError.METADATA_CONFIGURATION_NOT_FOUND;
@@ -112,24 +100,6 @@ final class UnsetConfigurations {
                 BodyPolicy.NONE,
                 (_, _) -> S3Response.empty(NO_CONTENT, Headers.EMPTY),
                 NOTHING_TO_DELETE);
-    }
-
-    /** What has no DELETE: an empty document switches it off, which it is. */
-    private void off(String name, String subresource, String action, String root) {
-        add(
-                name,
-                Route.of("PUT", Route.Kind.BUCKET, subresource),
-                action,
-                BodyPolicy.document(S3Limits.MAX_LIST_BYTES),
-                (_, request) -> {
-                    if (!EmptyDocument.is(Documents.readRequired(request), root)) {
-                        throw new RequestException(
-                                        RequestError.NOT_IMPLEMENTED, name + " can only switch it off on this server")
-                                .with("Operation", name);
-                    }
-                    return S3Response.empty(OK, Headers.EMPTY);
-                },
-                OFF_ONLY);
     }
 
     private void add(

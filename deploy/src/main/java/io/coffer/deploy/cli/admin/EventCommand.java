@@ -1,0 +1,182 @@
+package io.coffer.deploy.cli.admin;
+
+import io.coffer.common.unit.DataSize;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code coffer admin event}. */
+@Command(
+        name = "event",
+        description =
+                "The targets of bucket notifications, and the events that wait for them. A tenant adds --account - to the commands for targets.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
+final class EventCommand extends Noun {
+    private static final List<String> BACKLOG =
+            List.of("bucket", "target", "waiting", "lost", "oldest", "delivered", "failure");
+
+    /** The owner of a target. */
+    static final class Owner {
+        @Option(
+                names = "--account",
+                paramLabel = "NAME",
+                defaultValue = "",
+                description =
+                        "The account that owns the webhook, or - for the caller's. Default: a target of the cluster.")
+        private String account = "";
+
+        String[] path(String... rest) {
+            return Stream.of(
+                            account.isEmpty() ? List.<String>of() : List.of("accounts", account),
+                            List.of("event-targets"),
+                            List.of(rest))
+                    .flatMap(List::stream)
+                    .toArray(String[]::new);
+        }
+    }
+
+    /** The options of a target's definition. */
+    static final class Definition {
+        @Option(
+                names = "--format",
+                paramLabel = "FORMAT",
+                defaultValue = "",
+                description = "The form of the messages: amazon (the default) or minio.")
+        private String format = "";
+
+        @Option(
+                names = "--for",
+                paramLabel = "ACCOUNTS",
+                defaultValue = "",
+                description =
+                        "The accounts that may use a target of the cluster, separated by commas, or '*'. Default: the caller's.")
+        private String accounts = "";
+
+        @Option(
+                names = "--user",
+                paramLabel = "NAME",
+                defaultValue = "",
+                description = "The user at the target. The password is read from the terminal or standard input.")
+        private String user = "";
+
+        @Option(
+                names = "--token",
+                description = "Read a token for a webhook or NATS from the terminal or standard input.")
+        private boolean token;
+
+        @Option(
+                names = "--signing-secret",
+                description = "Read a webhook's signing secret in the same way, instead of making a new one.")
+        private boolean signingSecret;
+
+        @Option(
+                names = "--target-ca",
+                paramLabel = "FILE",
+                defaultValue = "",
+                description = "The certificates to trust for the target, in PEM.")
+        private String ca = "";
+    }
+
+    @Command(
+            name = "set-target",
+            description = "Add a target, or replace its whole definition.",
+            mixinStandardHelpOptions = true)
+    int setTarget(
+            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(
+                            paramLabel = "URL",
+                            description =
+                                    "https://HOST/PATH, kafka://HOST/TOPIC, amqp://HOST/VHOST?exchange=NAME, nats://HOST/SUBJECT or mqtt://HOST/TOPIC")
+                    String url,
+            @Mixin Owner owner,
+            @Mixin Definition definition)
+            throws AdminFailure {
+        if (!owner.account.isEmpty() && !definition.accounts.isEmpty()) {
+            throw misuse("--for is for a target of the cluster, so it excludes --account");
+        }
+        PasswordPrompt prompt = new PasswordPrompt();
+        String password =
+                definition.user.isEmpty() ? definition.token ? prompt.read("Token") : "" : prompt.read("Password");
+        return send(
+                "PUT",
+                given(
+                        "url",
+                        url,
+                        "format",
+                        definition.format,
+                        "accounts",
+                        definition.accounts,
+                        "user",
+                        definition.user,
+                        "password",
+                        password,
+                        "signingSecret",
+                        definition.signingSecret ? prompt.read("Signing secret") : "",
+                        "ca",
+                        PemFile.read(definition.ca)),
+                owner.path(name));
+    }
+
+    @Command(
+            name = "targets",
+            description = "List the targets of the cluster, or those that an account may use.",
+            mixinStandardHelpOptions = true)
+    int targets(@Mixin Owner owner) throws AdminFailure {
+        return listPages(
+                Map.of(),
+                List.of("name", "kind", "url", "format", owner.account.isEmpty() ? "accounts" : "owner", "arn"),
+                owner.path());
+    }
+
+    @Command(
+            name = "test-target",
+            description = "Send a test event, and fail unless the target acknowledges it.",
+            mixinStandardHelpOptions = true)
+    int testTarget(@Parameters(paramLabel = "NAME") String name, @Mixin Owner owner) throws AdminFailure {
+        tell("POST", owner.path(name, "test"));
+        if (!admin.printsJson()) {
+            admin.print("The target has acknowledged the test event.");
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "remove-target",
+            description = "Remove a target. The events of buckets that name it keep waiting.",
+            mixinStandardHelpOptions = true)
+    int removeTarget(@Parameters(paramLabel = "NAME") String name, @Mixin Owner owner) throws AdminFailure {
+        return tell("DELETE", owner.path(name));
+    }
+
+    @Command(
+            name = "backlog",
+            description = "Show the waiting events of all buckets, or the state of each target of one.",
+            mixinStandardHelpOptions = true)
+    int backlog(@Parameters(paramLabel = "BUCKET", arity = "0..1", defaultValue = "") String bucket)
+            throws AdminFailure {
+        if (!bucket.isEmpty()) {
+            return listPages(Map.of(), BACKLOG, "buckets", bucket, "events");
+        }
+        try (AdminClient client = admin.client()) {
+            admin.print(client.get("events"), Map.of("backlogs", BACKLOG));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "limit",
+            description = "Set the size that the change logs of each metadata group may have.",
+            mixinStandardHelpOptions = true)
+    int limit(@Parameters(paramLabel = "SIZE", description = "Such as 4GiB.") String size) throws AdminFailure {
+        try {
+            return send("PUT", Map.of("maxBytes", DataSize.parse(size).bytes()), "events");
+        } catch (IllegalArgumentException e) {
+            throw misuse(String.valueOf(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,98 @@
+import { Button, Group, NativeSelect, PasswordInput, SimpleGrid, Text, Textarea, TextInput } from "@mantine/core";
+import { useState } from "react";
+import { answer } from "../api/admin";
+import { Snippet, shell } from "../ui/Command";
+import { Dialog, FormDialog } from "../ui/Dialog";
+import { common } from "../ui/texts";
+import { OWNERS, type Owner } from "./targets";
+import { t } from "./texts";
+
+const FORMATS = [
+  { value: "amazon", label: "Amazon" },
+  { value: "minio", label: "MinIO" },
+];
+
+export function AddTarget({ owner, onClose }: { owner: Owner; onClose: () => void }) {
+  const [form, setForm] = useState({
+    name: "",
+    accounts: "",
+    url: "",
+    format: "amazon",
+    user: "",
+    password: "",
+    ca: "",
+  });
+  const [secret, setSecret] = useState<string>();
+  const { name, accounts, ...definition } = form;
+  const field = (member: keyof typeof form) => ({
+    value: form[member],
+    onChange: (event: { target: { value: string } }) => setForm({ ...form, [member]: event.target.value }),
+  });
+  const save = async () => {
+    const { signingSecret } = await answer(OWNERS[owner].put(name.trim(), definition, accounts));
+    if (signingSecret) setSecret(signingSecret);
+    else onClose();
+  };
+  if (secret) {
+    return (
+      <Dialog title={t.signingSecret} size="lg" onClose={onClose}>
+        <Text size="sm">{t.shownOnce}</Text>
+        <Snippet label={t.signingSecret} text={secret} />
+        <Group justify="flex-end">
+          <Button onClick={onClose}>{common.close}</Button>
+        </Group>
+      </Dialog>
+    );
+  }
+  const command = shell(
+    OWNERS[owner].command("set-target"),
+    name,
+    form.url,
+    form.format !== "amazon" && ["--format", form.format],
+    accounts !== "" && ["--for", accounts],
+    form.user ? ["--user", form.user] : form.password !== "" && "--token",
+    form.ca !== "" && ["--target-ca", "ca.pem"],
+  );
+  return (
+    <FormDialog
+      title={owner === "cluster" ? t.addTarget : t.addWebhook}
+      size="lg"
+      submit={common.save}
+      onClose={onClose}
+      onDone={() => undefined}
+      onSubmit={save}
+      command={command}
+    >
+      <TextInput label={common.name} description={t.nameHint} required data-autofocus {...field("name")} />
+      <TextInput
+        label={t.address}
+        description={owner === "cluster" ? "https://…, kafka://…, amqp://…, nats://…, mqtt://…" : "https://…"}
+        required
+        {...field("url")}
+      />
+      <NativeSelect label={t.format} data={FORMATS} {...field("format")} />
+      {owner === "cluster" && <TextInput label={t.accounts} description={t.accountsHint} {...field("accounts")} />}
+      <SimpleGrid cols={{ base: 1, xs: 2 }}>
+        <TextInput label={t.user} autoComplete="off" {...field("user")} />
+        <PasswordInput label={t.password} autoComplete="new-password" {...field("password")} />
+      </SimpleGrid>
+      <Textarea label={t.ca} rows={3} {...field("ca")} />
+    </FormDialog>
+  );
+}
+
+export function RemoveTarget({ owner, name, onClose }: { owner: Owner; name: string; onClose: () => void }) {
+  return (
+    <FormDialog
+      title={t.removeTarget}
+      submit={common.remove}
+      destructive
+      confirmWith={name}
+      onClose={onClose}
+      onSubmit={() => OWNERS[owner].remove(name)}
+      command={shell(OWNERS[owner].command("remove-target"), name)}
+    >
+      <Text size="sm">{t.removeText}</Text>
+    </FormDialog>
+  );
+}

@@ -1,0 +1,127 @@
+package io.coffer.gateway.api.admin.event;
+
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.change.ChangeCursor;
+import io.coffer.common.metadata.change.ChangeLogsReply;
+import io.coffer.common.metadata.change.ChangeTotals;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.NamedBuckets;
+import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.event.ChangeLogs;
+import io.coffer.gateway.feature.event.sender.TargetId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** The waiting events in the admin API. Thread-safe. */
+final class BacklogOperations {
+    private static final long MIN_BYTES = 64 << 10;
+
+    private final ChangeLogs logs;
+    private final NamedBuckets buckets;
+
+    record EventBacklog(
+            @Meaning("Its name, or its id if it has been deleted.")
+            String bucket,
+
+            String target,
+
+            @Meaning("The changes that the target has not acknowledged, including those that its rules will omit.")
+            long waiting,
+
+            @Meaning("The changes that were dropped, and of which the target has not been told yet.")
+            long lost,
+
+            @Meaning("The time of the oldest waiting change; empty for none.")
+            String oldest,
+
+            @Meaning("The time of the last progress; empty for never.")
+            String delivered,
+
+            @Meaning("The cause of the last failure; empty after a success.")
+            String failure) {}
+
+    record EventBacklogs(
+            @Meaning("The size of the change logs in the fullest metadata group.")
+            long bytes,
+
+            @Meaning("The limit of each group.") long maxBytes,
+            List<EventBacklog> backlogs) {}
+
+    private record Found(BucketId bucket, ChangeLogsReply.Consumer consumer) {}
+
+    BacklogOperations(AdminParts parts, AdminScopeCheck reach) {
+        this.logs = parts.events().logs();
+        this.buckets = new NamedBuckets(parts, reach);
+    }
+
+    EventBacklogs ofCluster(AdminRequest request) throws RefusedException, RequestException {
+        List<Found> found = new ArrayList<>();
+        List<ChangeTotals> totals = new ArrayList<>();
+        for (GroupId group : logs.groups()) {
+            totals.add(logs.visit(
+                    group,
+                    Long.MAX_VALUE,
+                    log -> log.consumers().stream()
+                            .filter(ChangeLogsReply.Consumer::isBehind)
+                            .forEach(one -> found.add(new Found(log.bucket(), one)))));
+        }
+        found.sort(Comparator.comparingLong(one -> one.consumer().oldestMillis()));
+        List<EventBacklog> backlogs = new ArrayList<>();
+        for (Found one : found.subList(0, Math.min(found.size(), AdminRequest.MAX_LIMIT))) {
+            backlogs.add(listed(
+                    logs.bucket(one.bucket())
+                            .map(Bucket::qualifiedName)
+                            .orElse("(deleted bucket " + one.bucket().value() + ")"),
+                    one.consumer(),
+                    true));
+        }
+        return new EventBacklogs(
+                totals.stream().mapToLong(ChangeTotals::bytes).max().orElse(0),
+                totals.stream().mapToLong(ChangeTotals::maxBytes).min().orElse(ChangeTotals.EMPTY.maxBytes()),
+                backlogs);
+    }
+
+    Page<EventBacklog> ofBucket(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        Bucket bucket = buckets.allowed(request);
+        return Page.all(logs.of(bucket).stream()
+                .flatMap(log -> log.consumers().stream())
+                .map(one -> listed(
+                        bucket.qualifiedName(), one, request.caller().operator().isOfCluster()))
+                .toList());
+    }
+
+    private static EventBacklog listed(String bucket, ChangeLogsReply.Consumer consumer, boolean operator) {
+        ChangeCursor cursor = consumer.cursor();
+        TargetId target = TargetId.ofConsumer(cursor.consumer()).orElse(new TargetId("", cursor.consumer()));
+        return new EventBacklog(
+                bucket,
+                target.name(),
+                consumer.waiting(),
+                consumer.lost(),
+                time(consumer.oldestMillis()),
+                time(cursor.deliveredMillis()),
+                target.failureFor(operator, cursor.failure()));
+    }
+
+    private static String time(long millis) {
+        return millis == 0 ? "" : Times.text(millis);
+    }
+
+    void limit(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        long maxBytes = request.amount("maxBytes", 0);
+        if (maxBytes < MIN_BYTES) {
+            throw AdminException.invalid("the limit must be at least " + MIN_BYTES + " bytes");
+        }
+        logs.limit(maxBytes);
+    }
+}

@@ -1,0 +1,100 @@
+package io.coffer.gateway.api.admin.event;
+
+import static io.coffer.gateway.api.admin.route.Access.FULL;
+import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
+import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
+import static io.coffer.gateway.api.admin.route.Route.route;
+
+import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Route;
+import java.util.List;
+
+/** The routes for events. A target of the cluster may reach private networks, so only FULL operators set one. */
+public final class EventRoutes {
+    private static final String OF_CLUSTER = "event-targets/{target}";
+    private static final String OF_ACCOUNT = "accounts/{account}/event-targets/{target}";
+    private static final Access OWN = FULL.orOwn("admin:SetEventTarget");
+
+    private static final Field[] DEFINITION = {
+        Field.text("url", "Such as https://hooks.example.com/s3 or kafka://broker:9092/topic.")
+                .needed(),
+        Field.name("format", "amazon, which is the default, or minio."),
+        Field.name("user", "The user at the target."),
+        Field.text("password", "The user's password, or without a user a token."),
+        Field.text(
+                "signingSecret", "The key of a webhook's signatures. Default: a new one, which the answer shows once."),
+        Field.text("ca", "The certificates to trust, in PEM. Default: the public authorities.")
+    };
+
+    private EventRoutes() {}
+
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
+        TargetOperations targets = new TargetOperations(parts, reach);
+        BacklogOperations backlog = new BacklogOperations(parts, reach);
+        return List.of(
+                route("ListEventTargets", "GET event-targets", READ_ONLY, "Lists the event targets of the cluster.")
+                        .lists(TargetOperations.ListedEventTarget.class, targets::listOfCluster),
+                route("PutEventTarget", "PUT " + OF_CLUSTER, FULL, "Adds or replaces an event target of the cluster.")
+                        .body(DEFINITION)
+                        .body(
+                                Field.name(
+                                        "accounts",
+                                        "The accounts whose buckets may use it, separated by commas, or * for all. Default: the caller's."))
+                        .answers(TargetOperations.StoredEventTarget.class, targets::put),
+                route(
+                                "DeleteEventTarget",
+                                "DELETE " + OF_CLUSTER,
+                                FULL,
+                                "Removes an event target of the cluster. Its events keep waiting.")
+                        .does(targets::remove),
+                route(
+                                "TestEventTarget",
+                                "POST " + OF_CLUSTER + "/test",
+                                OPERATIONS,
+                                "Sends a test event. 502 TargetFailed with the cause.")
+                        .does(targets::test),
+                route(
+                                "ListAccountEventTargets",
+                                "GET accounts/{account}/event-targets",
+                                READ_ONLY.orOwn("admin:ListEventTargets"),
+                                "Lists the event targets that the buckets of an account may use.")
+                        .lists(TargetOperations.ListedEventTarget.class, targets::listOfAccount),
+                route("PutAccountEventTarget", "PUT " + OF_ACCOUNT, OWN, "Adds or replaces a webhook of an account.")
+                        .body(DEFINITION)
+                        .answers(TargetOperations.StoredEventTarget.class, targets::put),
+                route(
+                                "DeleteAccountEventTarget",
+                                "DELETE " + OF_ACCOUNT,
+                                OWN,
+                                "Removes a webhook of an account. Its events keep waiting.")
+                        .does(targets::remove),
+                route(
+                                "TestAccountEventTarget",
+                                "POST " + OF_ACCOUNT + "/test",
+                                OWN,
+                                "Sends a test event. 502 TargetFailed with the cause.")
+                        .does(targets::test),
+                route(
+                                "GetEventBacklog",
+                                "GET events",
+                                READ_ONLY,
+                                "Shows the size of the change logs, and the 1,000 backlogs with the oldest events.")
+                        .answers(BacklogOperations.EventBacklogs.class, backlog::ofCluster),
+                route(
+                                "PutEventLimit",
+                                "PUT events",
+                                FULL,
+                                "Sets the size that the change logs of each metadata group may have.")
+                        .body(Field.amount("maxBytes", "At least 65536.").needed())
+                        .does(backlog::limit),
+                route(
+                                "GetBucketEvents",
+                                "GET buckets/{bucket}/events",
+                                READ_ONLY.orOwn("s3:GetBucketNotification"),
+                                "Shows the state of each target of a bucket.")
+                        .lists(BacklogOperations.EventBacklog.class, backlog::ofBucket));
+    }
+}

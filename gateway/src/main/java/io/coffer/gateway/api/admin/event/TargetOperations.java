@@ -1,0 +1,166 @@
+package io.coffer.gateway.api.admin.event;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.event.BucketEvents;
+import io.coffer.gateway.feature.event.sender.EventTarget;
+import io.coffer.gateway.feature.event.sender.EventTargets;
+import io.coffer.gateway.feature.event.sender.TargetId;
+import io.coffer.gateway.feature.event.sender.TargetSecrets;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Event targets in the admin API. Thread-safe. */
+final class TargetOperations {
+    private final BucketEvents events;
+    private final AdminScopeCheck reach;
+
+    record ListedEventTarget(
+            String name,
+
+            @Meaning("The ARN that the notification configuration of a bucket names.")
+            String arn,
+
+            @Meaning("webhook, kafka, amqp, nats or mqtt.") String kind,
+
+            @Meaning("Without the path of a webhook. Empty for a target of the cluster in the list of an account.")
+            String url,
+
+            @Meaning("amazon or minio.") String format,
+            @Meaning("cluster or account.") String owner,
+
+            @Meaning(
+                    "The names of the accounts that may use a target of the cluster, or *. Empty in the list of an account.")
+            List<String> accounts) {}
+
+    record StoredEventTarget(
+            String name,
+            String arn,
+
+            @Meaning("The key of a webhook's signatures, which is never shown again.")
+            String signingSecret) {}
+
+    TargetOperations(AdminParts parts, AdminScopeCheck reach) {
+        this.events = parts.events();
+        this.reach = reach;
+    }
+
+    Page<ListedEventTarget> listOfCluster(AdminRequest request) throws RequestException {
+        List<EventTarget> targets = events.targets().of("");
+        Map<AccountId, String> names = reach.names(
+                request,
+                targets.stream()
+                        .flatMap(target -> target.accounts().stream())
+                        .filter(account -> !account.equals(EventTarget.EVERYONE))
+                        .map(AccountId::new));
+        return Page.all(targets.stream()
+                .map(target -> listed(
+                        target,
+                        target.url(),
+                        target.accounts().stream()
+                                .map(account -> account.equals(EventTarget.EVERYONE)
+                                        ? account
+                                        : names.getOrDefault(new AccountId(account), account))
+                                .toList()))
+                .toList());
+    }
+
+    Page<ListedEventTarget> listOfAccount(AdminRequest request) throws AdminException, RequestException {
+        return Page.all(events.targets().usableBy(account(request)).stream()
+                .map(target -> listed(target, target.id().belongsToCluster() ? "" : target.url(), List.of()))
+                .toList());
+    }
+
+    private static ListedEventTarget listed(EventTarget target, String url, List<String> accounts) {
+        return new ListedEventTarget(
+                target.id().name(),
+                target.id().arn(),
+                target.kind().name().toLowerCase(Locale.ROOT),
+                url,
+                target.format().name().toLowerCase(Locale.ROOT),
+                target.id().belongsToCluster() ? "cluster" : "account",
+                accounts);
+    }
+
+    StoredEventTarget put(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        TargetId id = id(request);
+        EventTarget.Format format = switch (request.optional("format").strip().toLowerCase(Locale.ROOT)) {
+            case "", "amazon" -> EventTarget.Format.AMAZON;
+            case "minio" -> EventTarget.Format.MINIO;
+            default -> throw AdminException.invalid("'format' must be amazon or minio");
+        };
+        TargetSecrets secrets = new TargetSecrets(
+                request.required("url"),
+                request.optional("user"),
+                request.optional("password"),
+                request.optional("signingSecret").strip(),
+                request.optional("ca").strip());
+        List<String> accounts = id.belongsToCluster() ? accounts(request) : List.of();
+        try {
+            EventTargets.Stored stored = events.targets().put(id, secrets, format, accounts);
+            request.note("url", stored.target().url());
+            return new StoredEventTarget(id.name(), id.arn(), stored.signingSecret());
+        } catch (IllegalArgumentException e) {
+            throw AdminException.invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private List<String> accounts(AdminRequest request) throws AdminException, RequestException {
+        String given = request.optional("accounts");
+        Set<String> ids = new TreeSet<>();
+        for (String name : (given.isBlank() ? AdminScopeCheck.OWN_ACCOUNT : given).split(",")) {
+            ids.add(
+                    name.strip().equals(EventTarget.EVERYONE)
+                            ? EventTarget.EVERYONE
+                            : reach.account(request, name.strip()).id().value());
+        }
+        return List.copyOf(ids);
+    }
+
+    void remove(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        events.targets().remove(existing(request).id());
+    }
+
+    void test(AdminRequest request) throws AdminException, RequestException {
+        try {
+            events.test(existing(request));
+        } catch (IOException e) {
+            throw new AdminException(
+                    502, "TargetFailed", "the target has not acknowledged the test event: " + e.getMessage());
+        }
+    }
+
+    private EventTarget existing(AdminRequest request) throws AdminException, RequestException {
+        TargetId id = id(request);
+        return events.targets()
+                .find(id)
+                .orElseThrow(() -> new AdminException(
+                        404,
+                        "NoSuchEventTarget",
+                        (id.belongsToCluster() ? "the cluster" : "the account") + " has no event target '" + id.name()
+                                + "'"));
+    }
+
+    private TargetId id(AdminRequest request) throws AdminException, RequestException {
+        return new TargetId(
+                request.route().parameters().contains("account") ? account(request) : "", request.path("target"));
+    }
+
+    private String account(AdminRequest request) throws AdminException, RequestException {
+        Account account = reach.account(request);
+        reach.require(request, account, "*", null);
+        return account.id().value();
+    }
+}

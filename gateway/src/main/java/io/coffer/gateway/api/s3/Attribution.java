@@ -1,0 +1,46 @@
+package io.coffer.gateway.api.s3;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Origin;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.s3.operation.Operation;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.Principal;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.store.metadata.RequestOrigin;
+import java.io.IOException;
+
+/** Names a request in the change log of its bucket. */
+final class Attribution {
+    private Attribution() {}
+
+    /** Runs an operation. A bucket without a change log costs nothing. */
+    static S3Response handle(Operation operation, Request request) throws RequestException, IOException {
+        Bucket bucket = request.authorizedBucket();
+        if (bucket == null || !bucket.settings().hasChangeLog()) {
+            return operation.handle(request);
+        }
+        Origin origin = new Origin(
+                operation.spec().name(),
+                principal(request),
+                request.peer().address().getAddress().getHostAddress(),
+                request.id());
+        S3Response response = RequestOrigin.during(origin, () -> operation.handle(request));
+        return response.content() instanceof S3Response.Content.Slow(S3Response.SlowDocument document)
+                ? new S3Response(
+                        response.status(),
+                        response.headers(),
+                        new S3Response.Content.Slow(() -> RequestOrigin.during(origin, document::make)),
+                        response.refusedPart())
+                : response;
+    }
+
+    private static String principal(Request request) {
+        return switch (request.identity().principal()) {
+            case Principal.Root root -> "AWS:" + root.account().value();
+            case Principal.User user -> "AWS:" + user.id();
+            case Principal.RoleSession session -> "AWS:" + session.roleId() + ":" + session.sessionName();
+            default -> "Anonymous";
+        };
+    }
+}

@@ -1,0 +1,111 @@
+package io.coffer.gateway.feature.event;
+
+import io.coffer.common.id.NodeId;
+import io.coffer.common.job.Scheduler;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
+import io.coffer.common.seal.Sealer;
+import io.coffer.gateway.core.outbound.Outbound;
+import io.coffer.gateway.feature.event.sender.EventTarget;
+import io.coffer.gateway.feature.event.sender.EventTargets;
+import io.coffer.gateway.feature.event.sender.TargetConnections;
+import io.coffer.gateway.store.metadata.BucketDocuments;
+import io.coffer.gateway.store.metadata.ClusterMapCache;
+import io.coffer.gateway.store.metadata.GatewayShare;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BucketService;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
+
+/** Wires the targets, the configurations and the delivery of events. Thread-safe. */
+public final class BucketEvents implements Measured {
+    private final EventCounts counts = new EventCounts();
+    private final MetadataService metadata;
+    private final EventTargets targets;
+    private final TargetConnections connections;
+    private final ChangeLogs logs;
+    private final Notifications notifications;
+    private final Watches watches;
+    private final InstantSource clock;
+    private volatile @Nullable EventDispatcher dispatcher;
+
+    public record Parts(
+            MetadataService metadata,
+            ClusterMapCache maps,
+            BucketService buckets,
+            BucketDocuments documents,
+            Sealer sealer,
+            Outbound outbound,
+            InstantSource clock,
+            SecureRandom secrets) {}
+
+    public BucketEvents(Parts parts) {
+        metadata = parts.metadata();
+        clock = parts.clock();
+        targets = new EventTargets(metadata, parts.sealer(), parts.secrets());
+        connections = new TargetConnections(targets, parts.outbound(), clock);
+        logs = new ChangeLogs(metadata, parts.maps());
+        notifications = new Notifications(parts.buckets(), parts.documents(), targets, connections, this::wake);
+        watches = new Watches(metadata, parts.buckets());
+    }
+
+    private void wake() {
+        EventDispatcher started = dispatcher;
+        if (started != null) {
+            started.wake();
+        }
+    }
+
+    public EventTargets targets() {
+        return targets;
+    }
+
+    public ChangeLogs logs() {
+        return logs;
+    }
+
+    public Notifications notifications() {
+        return notifications;
+    }
+
+    public Watches watches() {
+        return watches;
+    }
+
+    /** Sends a test event, and returns once the target has acknowledged it. */
+    public void test(EventTarget target) throws IOException {
+        connections.send(target, EventJson.test("", "", clock.millis()));
+    }
+
+    /** Starts the delivery. A restarted gateway continues its own leases at once. */
+    public AutoCloseable start(Scheduler scheduler, NodeId self, GatewayShare.Source share) {
+        ExecutorService threads = Executors.newThreadPerTaskExecutor(
+                Thread.ofVirtual().name("event-delivery").factory());
+        EventDispatcher started = new EventDispatcher(
+                new DeliveryTurn.Parts(
+                        metadata,
+                        targets,
+                        connections,
+                        counts,
+                        threads,
+                        self.value().getLeastSignificantBits()),
+                logs,
+                share);
+        dispatcher = started;
+        Scheduler.Running job = scheduler.start(started.job());
+        return () -> {
+            try (started) {
+                job.close();
+            }
+        };
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return counts.metrics();
+    }
+}

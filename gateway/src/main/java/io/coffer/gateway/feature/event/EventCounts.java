@@ -1,0 +1,20 @@
+package io.coffer.gateway.feature.event;
+
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
+import java.util.concurrent.atomic.LongAdder;
+
+/** The counters of one gateway's deliveries. */
+final class EventCounts implements Measured {
+    private final MetricSet metrics = new MetricSet();
+    final LongAdder delivered = metrics.counter("coffer.events.delivered", "Events that a target has acknowledged");
+    final LongAdder failed =
+            metrics.counter("coffer.events.failed", "Attempts to deliver an event that have failed and are repeated");
+    final LongAdder lost = metrics.counter(
+            "coffer.events.lost", "Changes that were dropped before a target had them, counted when it is told so");
+
+    @Override
+    public MetricSet metrics() {
+        return metrics;
+    }
+}

@@ -1,0 +1,120 @@
+package io.coffer.gateway.feature.event;
+
+import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.bucket.Origin;
+import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.gateway.core.header.UriEncoding;
+import io.coffer.gateway.feature.event.sender.EventMessage;
+import io.coffer.gateway.feature.event.sender.EventTarget;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.UUID;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Writes the messages of events.
+ *
+ * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/notification-content-structure.html">S3: event messages</a>
+ */
+final class EventJson {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
+                    "uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
+    private static final HexFormat HEX = HexFormat.of().withUpperCase();
+    private static final String SERVICE = "s3.amazonaws.com";
+
+    private EventJson() {}
+
+    static EventMessage message(BucketId bucket, EventRules rules, EventRules.Event event, EventTarget target) {
+        ObjectChange change = event.change();
+        String id = bucket.value() + "-" + HEX.toHexDigits(change.tick()) + "-"
+                + target.id().name().replace('.', '_');
+        return new EventMessage(id, rules.bucket() + "/" + change.key(), of(rules, event, target.format()));
+    }
+
+    static String of(EventRules rules, EventRules.Event event, EventTarget.Format format) {
+        ObjectChange change = event.change();
+        Origin origin = change.origin();
+        boolean minio = format == EventTarget.Format.MINIO;
+        boolean expired = change.cause() == ObjectChange.Cause.BY_LIFECYCLE;
+        String name = (minio ? EventNames.PREFIX : "") + event.name();
+        ObjectNode message = JsonMapper.shared().createObjectNode();
+        if (minio) {
+            message.put("EventName", name).put("Key", rules.bucket() + "/" + change.key());
+        }
+        ObjectNode record = message.putArray("Records")
+                .addObject()
+                .put("eventVersion", minio ? "2.0" : event.name().matches("Object(Created|Removed).*") ? "2.1" : "2.3")
+                .put("eventSource", minio ? "minio:s3" : "aws:s3")
+                .put("awsRegion", rules.region())
+                .put("eventTime", time(change.millis()))
+                .put("eventName", name);
+        record.putObject("userIdentity").put("principalId", expired ? SERVICE : origin.principal());
+        record.putObject("requestParameters").put("sourceIPAddress", expired ? SERVICE : origin.address());
+        record.putObject("responseElements")
+                .put("x-amz-request-id", origin.request())
+                .put("x-amz-id-2", "");
+        ObjectNode s3 = record.putObject("s3").put("s3SchemaVersion", "1.0").put("configurationId", event.ruleId());
+        ObjectNode bucket = s3.putObject("bucket").put("name", rules.bucket());
+        bucket.putObject("ownerIdentity").put("principalId", rules.owner());
+        bucket.put("arn", "arn:aws:s3:::" + rules.bucket());
+        describe(s3.putObject("object"), change, minio);
+        if (minio) {
+            record.putObject("source")
+                    .put("host", origin.address())
+                    .put("port", "")
+                    .put("userAgent", "");
+        }
+        return message.toString();
+    }
+
+    private static void describe(ObjectNode object, ObjectChange change, boolean minio) {
+        String key = UriEncoding.listed(change.key());
+        object.put("key", minio ? key.replace("/", "%2F") : key);
+        if (change.kind() != ObjectChange.Kind.VERSION_DELETED && change.kind() != ObjectChange.Kind.MARKER_ADDED) {
+            object.put("size", change.size()).put("eTag", change.etag());
+            if (minio) {
+                object.put("contentType", change.contentType());
+            }
+        }
+        if (!change.nullVersion()) {
+            object.put("versionId", change.version().toString());
+        }
+        object.put("sequencer", HEX.toHexDigits(change.tick()));
+    }
+
+    static EventMessage test(String bucket, String request, long millis) {
+        return new EventMessage(
+                UUID.randomUUID().toString(),
+                bucket,
+                notice("s3:TestEvent", bucket, millis)
+                        .put("RequestId", request)
+                        .put("HostId", "")
+                        .toString());
+    }
+
+    /** Tells a consumer that the entries from one number to another were dropped. */
+    static EventMessage loss(BucketId bucket, EventRules rules, long first, long last, long millis) {
+        String json = notice("coffer:EventsLost", rules.bucket(), millis)
+                .put("Changes", last - first + 1)
+                .toString();
+        return new EventMessage(bucket.value() + "-lost-" + first + "-" + last, rules.bucket(), json);
+    }
+
+    private static ObjectNode notice(String event, String bucket, long millis) {
+        return JsonMapper.shared()
+                .createObjectNode()
+                .put("Service", "Amazon S3")
+                .put("Event", event)
+                .put("Time", time(millis))
+                .put("Bucket", bucket);
+    }
+
+    private static String time(long millis) {
+        return TIME.format(Instant.ofEpochMilli(millis));
+    }
+}

@@ -1,0 +1,67 @@
+package io.coffer.gateway.feature.event;
+
+import io.coffer.common.metadata.change.ObjectChange;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The names of events.
+ *
+ * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/notification-how-to-event-types-and-destinations.html">S3: event types</a>
+ */
+final class EventNames {
+    static final String PREFIX = "s3:";
+
+    /** Rules may name these. Those of features that Coffer lacks, and MinIO's events of reads, never occur. */
+    private static final Pattern KNOWN = Pattern.compile(PREFIX + "("
+            + String.join(
+                    "|",
+                    "ObjectCreated:(\\*|Put|Post|Copy|CompleteMultipartUpload)",
+                    "(ObjectRemoved|LifecycleExpiration):(\\*|Delete|DeleteMarkerCreated)",
+                    "ObjectTagging:(\\*|Put|Delete)",
+                    "ObjectAcl:Put",
+                    "ObjectRestore:(\\*|Post|Completed|Delete)",
+                    "Replication:(\\*|Operation(FailedReplication|MissedThreshold|ReplicatedAfterThreshold|NotTracked))",
+                    "LifecycleTransition|IntelligentTiering|ReducedRedundancyLostObject",
+                    "ObjectAccessed:(\\*|Get|Head)")
+            + ")");
+
+    private EventNames() {}
+
+    static boolean isKnown(String pattern) {
+        return KNOWN.matcher(pattern).matches();
+    }
+
+    /** The name of a change's event, without {@link #PREFIX}; empty if it has none. */
+    static Optional<String> of(ObjectChange change) {
+        String removal = change.cause() == ObjectChange.Cause.BY_LIFECYCLE ? "LifecycleExpiration:" : "ObjectRemoved:";
+        return Optional.ofNullable(
+                switch (change.kind()) {
+                    case OBJECT_PUT ->
+                        switch (change.origin().operation()) {
+                            case "CopyObject" -> "ObjectCreated:Copy";
+                            case "PostObject" -> "ObjectCreated:Post";
+                            default -> "ObjectCreated:Put";
+                        };
+                    case OBJECT_COPIED -> "ObjectCreated:Copy";
+                    case UPLOAD_COMPLETED -> "ObjectCreated:CompleteMultipartUpload";
+                    case VERSION_DELETED -> removal + "Delete";
+                    case MARKER_ADDED -> removal + "DeleteMarkerCreated";
+                    case TAGS_SET -> "ObjectTagging:Put";
+                    case TAGS_DELETED -> "ObjectTagging:Delete";
+                    case ACL_SET -> "ObjectAcl:Put";
+                    case LOCK_SET -> null;
+                });
+    }
+
+    /** MinIO reports the deletions of lifecycle rules like all others. */
+    static String asMinio(String name) {
+        return name.replace("LifecycleExpiration:", "ObjectRemoved:");
+    }
+
+    static boolean matches(String pattern, String name) {
+        return pattern.endsWith(":*")
+                ? (PREFIX + name).startsWith(pattern.substring(0, pattern.length() - 1))
+                : pattern.equals(PREFIX + name);
+    }
+}

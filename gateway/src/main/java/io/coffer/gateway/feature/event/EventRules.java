@@ -1,0 +1,65 @@
+package io.coffer.gateway.feature.event;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.gateway.core.header.UriEncoding;
+import io.coffer.gateway.core.xml.NotificationConfiguration;
+import io.coffer.gateway.feature.event.sender.EventTarget;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The definition of a subscription: the rules of one bucket for one target, and the facts of the bucket that its events name.
+ *
+ * @param owner the id of the bucket's account
+ */
+record EventRules(String bucket, String owner, String region, List<Placed> rules) {
+    /** @param place its position in the bucket's configuration */
+    record Placed(int place, NotificationConfiguration.Rule rule) {}
+
+    /** @param name without the prefix */
+    record Event(String name, String ruleId, ObjectChange change) {}
+
+    static EventRules of(Bucket bucket, List<Placed> rules) {
+        return new EventRules(bucket.name(), bucket.owner().value(), bucket.region(), rules);
+    }
+
+    static EventRules decode(ByteBuffer definition) {
+        return JsonMapper.shared()
+                .readValue(StandardCharsets.UTF_8.decode(definition.duplicate()).toString(), EventRules.class);
+    }
+
+    ByteBuffer encode() {
+        return ByteBuffer.wrap(JsonMapper.shared().writeValueAsBytes(this));
+    }
+
+    /** The event of a change under the first rule that selects it. */
+    Optional<Event> select(ObjectChange change, EventTarget.Format format) {
+        return EventNames.of(change).flatMap(name -> {
+            String sent = format == EventTarget.Format.MINIO ? EventNames.asMinio(name) : name;
+            return rules.stream()
+                    .map(Placed::rule)
+                    .filter(rule -> rule.events().stream()
+                            .anyMatch(
+                                    pattern -> EventNames.matches(pattern, name) || EventNames.matches(pattern, sent)))
+                    .filter(rule -> covers(rule, change.key()))
+                    .findFirst()
+                    .map(rule -> new Event(sent, rule.id(), change));
+        });
+    }
+
+    /** Amazon wants the special characters of a filter encoded, and MinIO does not. */
+    private static boolean covers(NotificationConfiguration.Rule rule, String key) {
+        return key.startsWith(rule.prefix()) && key.endsWith(rule.suffix())
+                || rule.arn().startsWith("arn:aws")
+                        && key.startsWith(decoded(rule.prefix()))
+                        && key.endsWith(decoded(rule.suffix()));
+    }
+
+    private static String decoded(String filter) {
+        return UriEncoding.decode(filter).orElse(filter);
+    }
+}

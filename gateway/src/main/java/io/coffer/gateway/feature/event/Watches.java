@@ -1,0 +1,155 @@
+package io.coffer.gateway.feature.event;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.change.ChangeCommand;
+import io.coffer.common.metadata.change.ChangeQuery;
+import io.coffer.common.metadata.change.ChangesPage;
+import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.common.metadata.change.Subscription;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.ResponseSink;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.core.xml.NotificationConfiguration;
+import io.coffer.gateway.feature.event.sender.EventTarget;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Refusals;
+import io.coffer.gateway.store.object.BucketService;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Streams the events of a bucket to a client, as MinIO's {@code mc watch} expects them. Thread-safe. */
+public final class Watches {
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration PING = Duration.ofSeconds(5);
+
+    /** The client then connects again, so that its permission is checked again. */
+    private static final Duration LIFETIME = Duration.ofMinutes(15);
+
+    private static final String NO_EVENTS = "{\"Records\":null}\n";
+
+    private final MetadataService metadata;
+    private final BucketService buckets;
+    private volatile boolean ended;
+
+    /** The cursor of a watch in one group. */
+    private static final class Position {
+        final GroupId group;
+        long last;
+
+        Position(GroupId group) {
+            this.group = group;
+        }
+    }
+
+    Watches(MetadataService metadata, BucketService buckets) {
+        this.metadata = metadata;
+        this.buckets = buckets;
+    }
+
+    /**
+     * The body has a line of JSON for each later change. Its cursors end by themselves.
+     *
+     * @param attributed whether the events name the principal and the address of each writer
+     */
+    public S3Response.Body open(Bucket bucket, NotificationConfiguration.Rule rule, boolean attributed)
+            throws RequestException {
+        buckets.requireVersion(KnownVersions.DISK_FAULTS);
+        buckets.settle(
+                bucket.settings().hasChangeLog()
+                        ? bucket
+                        : buckets.change(
+                                bucket,
+                                DocumentKind.SUBSCRIPTIONS,
+                                before -> Objects.requireNonNullElse(before, Subscription.encode(List.of()))));
+        String consumer = "watch:" + UUID.randomUUID();
+        List<Position> positions =
+                ChangeLogs.groupsOf(bucket).stream().map(Position::new).toList();
+        try {
+            renew(bucket, consumer, positions);
+        } catch (RefusedException e) {
+            throw e.refusal() == Refusal.ENTITY_IN_USE
+                    ? new RequestException(RequestError.SLOW_DOWN, "Too many clients watch this bucket.")
+                    : Refusals.toS3(e);
+        }
+        EventRules rules = EventRules.of(bucket, List.of(new EventRules.Placed(0, rule)));
+        Function<ObjectChange, String> lines =
+                change -> rules.select(attributed ? change : change.withoutCaller(), EventTarget.Format.MINIO)
+                        .map(event -> EventJson.of(rules, event, EventTarget.Format.MINIO) + "\n")
+                        .orElse("");
+        return sink -> {
+            try {
+                stream(bucket, consumer, positions, lines, sink);
+            } catch (RefusedException | RequestException e) {
+                throw new IOException("the watch has ended", e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException();
+            }
+        };
+    }
+
+    /** Ends all watches, which would otherwise delay the stop of their server. */
+    public void end() {
+        ended = true;
+    }
+
+    private void renew(Bucket bucket, String consumer, List<Position> positions)
+            throws RefusedException, RequestException {
+        for (Position position : positions) {
+            position.last = metadata.submit(
+                            position.group, new ChangeCommand.WatchChanges(bucket.id(), consumer, position.last))
+                    .position();
+        }
+    }
+
+    private void stream(
+            Bucket bucket,
+            String consumer,
+            List<Position> positions,
+            Function<ObjectChange, String> lines,
+            ResponseSink sink)
+            throws RefusedException, RequestException, IOException, InterruptedException {
+        long began = System.nanoTime();
+        long pinged = began;
+        write(sink, NO_EVENTS);
+        while (!ended && System.nanoTime() - began < LIFETIME.toNanos()) {
+            boolean idle = true;
+            for (Position position : positions) {
+                ChangesPage page = metadata.query(
+                        position.group, new ChangeQuery.ReadChanges(bucket.id(), consumer, position.last));
+                write(sink, page.changes().stream().map(lines).collect(Collectors.joining()));
+                position.last = page.last();
+                idle &= page.changes().isEmpty();
+            }
+            if (System.nanoTime() - pinged >= PING.toNanos()) {
+                pinged = System.nanoTime();
+                write(sink, NO_EVENTS);
+                renew(bucket, consumer, positions);
+            }
+            if (idle) {
+                Thread.sleep(POLL);
+            }
+        }
+        sink.finish();
+    }
+
+    private static void write(ResponseSink sink, String lines) throws IOException {
+        if (!lines.isEmpty()) {
+            sink.write(StandardCharsets.UTF_8.encode(lines));
+            sink.flush();
+        }
+    }
+}

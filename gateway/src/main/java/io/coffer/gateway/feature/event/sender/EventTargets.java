@@ -1,0 +1,136 @@
+package io.coffer.gateway.feature.event.sender;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.seal.Sealer;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Stores the targets of the cluster, and those of each account. Thread-safe. */
+public final class EventTargets {
+    private static final int MAX_OF_CLUSTER = 100;
+    private static final int MAX_OF_ACCOUNT = 20;
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    private final MetadataService metadata;
+    private final Sealer sealer;
+    private final SecureRandom random;
+
+    /** @param signingSecret empty unless it is a webhook */
+    public record Stored(EventTarget target, String signingSecret) {}
+
+    public EventTargets(MetadataService metadata, Sealer sealer, SecureRandom random) {
+        this.metadata = metadata;
+        this.sealer = sealer;
+        this.random = random;
+    }
+
+    /** @param account empty for the targets of the cluster */
+    public List<EventTarget> of(String account) throws RequestException {
+        return value(account).read().value();
+    }
+
+    public Optional<EventTarget> find(TargetId id) throws RequestException {
+        return of(id.account()).stream()
+                .filter(target -> target.id().equals(id))
+                .findFirst();
+    }
+
+    /** The targets that the buckets of an account may use, its own first. */
+    public List<EventTarget> usableBy(String account) throws RequestException {
+        return Stream.concat(of(account).stream(), of("").stream())
+                .filter(target -> target.isOpenTo(account))
+                .toList();
+    }
+
+    /**
+     * Adds or replaces a target.
+     *
+     * @throws IllegalArgumentException with the cause, if the definition is wrong or there are too many targets
+     */
+    public Stored put(TargetId id, TargetSecrets given, EventTarget.Format format, List<String> accounts)
+            throws RefusedException, RequestException {
+        if (!TargetId.NAME.matcher(id.name()).matches()) {
+            throw new IllegalArgumentException(
+                    "the name must have 1 to 64 letters, digits and _.-, and must not begin with a dot or a hyphen");
+        }
+        TargetSecrets secrets = given.checked(random);
+        TargetUrl url = TargetUrl.parse(secrets.url());
+        if (!id.belongsToCluster() && url.kind() != TargetKind.WEBHOOK) {
+            throw new IllegalArgumentException(
+                    "an account can only have webhooks; an operator adds brokers for the cluster");
+        }
+        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+            throw new RequestException(
+                    RequestError.UPGRADE_UNFINISHED, "Events wait for 'coffer admin upgrade finish'.");
+        }
+        ByteBuffer sealed = sealer.seal(id.consumer(), JSON.writeValueAsBytes(secrets));
+        EventTarget target = new EventTarget(
+                id,
+                url.kind(),
+                url.shown(),
+                format,
+                accounts,
+                StandardCharsets.US_ASCII
+                        .decode(Base64.getEncoder().encode(sealed))
+                        .toString());
+        int most = id.belongsToCluster() ? MAX_OF_CLUSTER : MAX_OF_ACCOUNT;
+        value(id.account()).update(targets -> {
+            List<EventTarget> next = Stream.concat(without(targets, id).stream(), Stream.of(target))
+                    .sorted(Comparator.comparing(one -> one.id().name()))
+                    .toList();
+            if (next.size() > most) {
+                throw new IllegalArgumentException("there are already " + most + " targets");
+            }
+            return next;
+        });
+        return new Stored(target, secrets.signingSecret());
+    }
+
+    public void remove(TargetId id) throws RefusedException, RequestException {
+        value(id.account()).update(targets -> without(targets, id));
+    }
+
+    TargetSecrets secretsOf(EventTarget target) throws IOException {
+        try {
+            return JSON.readValue(
+                    sealer.open(
+                            target.id().consumer(),
+                            ByteBuffer.wrap(Base64.getDecoder().decode(target.sealed()))),
+                    TargetSecrets.class);
+        } catch (GeneralSecurityException e) {
+            throw new IOException("its definition was sealed with another cluster key; set the target again");
+        }
+    }
+
+    private static List<EventTarget> without(List<EventTarget> targets, TargetId id) {
+        return targets.stream().filter(target -> !target.id().equals(id)).toList();
+    }
+
+    private NamedValue<List<EventTarget>, RequestException> value(String account) {
+        String name = account.isEmpty() ? ValueNames.EVENT_TARGETS : ValueNames.ACCOUNT_EVENT_TARGETS + account;
+        return new NamedValue<>(metadata, name, List.of(), EventTargets::decode, EventTargets::encode);
+    }
+
+    static List<EventTarget> decode(ByteBuffer bytes) {
+        return List.of(JSON.readValue(StandardCharsets.UTF_8.decode(bytes).toString(), EventTarget[].class));
+    }
+
+    static ByteBuffer encode(List<EventTarget> targets) {
+        return ByteBuffer.wrap(JSON.writeValueAsBytes(targets));
+    }
+}

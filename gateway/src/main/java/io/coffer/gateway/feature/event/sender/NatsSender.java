@@ -1,0 +1,92 @@
+package io.coffer.gateway.feature.event.sender;
+
+import io.nats.client.Connection;
+import io.nats.client.ErrorListener;
+import io.nats.client.JetStreamApiException;
+import io.nats.client.Nats;
+import io.nats.client.Options;
+import io.nats.client.PublishOptions;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Publishes to a subject of NATS. With JetStream it waits until a stream has stored the message, and otherwise until the server has read it. */
+final class NatsSender implements EventSender {
+    private final String subject;
+    private final boolean jetStream;
+    private final Connection connection;
+
+    /** The library tells the cause of a failed connection only to its listener. */
+    private static final class LastFailure implements ErrorListener {
+        private volatile @Nullable Exception cause;
+
+        @Override
+        public void exceptionOccurred(Connection connection, Exception exception) {
+            cause = exception;
+        }
+    }
+
+    NatsSender(TargetUrl url, TargetSecrets secrets)
+            throws IOException, GeneralSecurityException, InterruptedException {
+        subject = url.path();
+        jetStream = Boolean.parseBoolean(url.option("jetstream", "true"));
+        LastFailure failure = new LastFailure();
+        Options.Builder options = new Options.Builder()
+                .servers(url.serversWithPorts(Options.DEFAULT_PORT).stream()
+                        .map(server -> "nats://" + server)
+                        .toArray(String[]::new))
+                // This mode keeps the host name, against which the certificate is checked.
+                .hostnameResolveMode(Options.HostnameResolveMode.HappyEyeballs)
+                .connectionName("Coffer")
+                .connectionTimeout(TIMEOUT)
+                .noReconnect()
+                .errorListener(failure);
+        if (!secrets.user().isEmpty()) {
+            options.userInfo(secrets.user().toCharArray(), secrets.password().toCharArray());
+        } else if (!secrets.password().isEmpty()) {
+            options.token(secrets.password().toCharArray());
+        }
+        if (url.secure()) {
+            options.sslContext(secrets.trust().checkingNames());
+        }
+        try {
+            connection = Nats.connect(options.build());
+        } catch (IOException e) {
+            throw new IOException(e.getMessage(), failure.cause);
+        }
+    }
+
+    @Override
+    public void send(EventMessage message)
+            throws IOException, JetStreamApiException, InterruptedException, TimeoutException {
+        if (!jetStream) {
+            connection.publish(subject, message.body());
+            connection.flush(TIMEOUT);
+            return;
+        }
+        try {
+            connection
+                    .jetStream()
+                    .publish(
+                            subject,
+                            message.body(),
+                            PublishOptions.builder()
+                                    .messageId(message.id())
+                                    .streamTimeout(TIMEOUT)
+                                    .build());
+        } catch (IOException e) {
+            throw new IOException("no stream has stored the message (" + e.getMessage()
+                    + "); without JetStream, add ?jetstream=false to the URL");
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            connection.close();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package io.coffer.gateway.feature.event.sender;
+
+import io.coffer.gateway.core.outbound.ForbiddenAddressException;
+import io.coffer.gateway.core.outbound.Outbound;
+import io.coffer.gateway.core.outbound.OutboundGuard;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps one sender for each target in use. A library is loaded with the first sender of its protocol. Thread-safe. */
+public final class TargetConnections implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TargetConnections.class);
+    private static final Duration IDLE = Duration.ofMinutes(5);
+    private static final int MAX_REASON_CHARS = 300;
+
+    private final EventTargets targets;
+    private final Outbound outbound;
+    private final InstantSource clock;
+    private final Map<EventTarget, Connection> open = new ConcurrentHashMap<>();
+
+    private record Connection(CompletableFuture<EventSender> sender, AtomicLong usedMillis) {}
+
+    public TargetConnections(EventTargets targets, Outbound outbound, InstantSource clock) {
+        this.targets = targets;
+        this.outbound = outbound;
+        this.clock = clock;
+    }
+
+    /**
+     * Returns once the target has acknowledged the message. After a failure the next message connects again.
+     *
+     * @throws IOException with a short reason that has no secret
+     */
+    public void send(EventTarget target, EventMessage message) throws IOException {
+        Connection connection = open.computeIfAbsent(
+                target,
+                _ -> new Connection(
+                        CompletableFuture.supplyAsync(() -> connect(target), Thread::startVirtualThread),
+                        new AtomicLong(clock.millis())));
+        connection.usedMillis().set(clock.millis());
+        try {
+            connection
+                    .sender()
+                    .get(EventSender.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .send(message);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the gateway is stopping");
+        } catch (Exception e) {
+            LOG.debug("target {} has failed", target.id().name(), e);
+            drop(target, connection);
+            throw new IOException(reason(e), e);
+        }
+    }
+
+    private EventSender connect(EventTarget target) {
+        try {
+            TargetSecrets secrets = targets.secretsOf(target);
+            TargetUrl url = TargetUrl.parse(secrets.url());
+            OutboundGuard guard = target.id().belongsToCluster() ? outbound.configured() : outbound.tenants();
+            for (String host : url.kind() == TargetKind.WEBHOOK ? List.<String>of() : url.hosts()) {
+                check(guard, host);
+            }
+            return switch (url.kind()) {
+                case WEBHOOK -> new WebhookSender(url, secrets, guard, clock);
+                case KAFKA -> new KafkaSender(url, secrets);
+                case AMQP -> new AmqpSender(url, secrets);
+                case NATS -> new NatsSender(url, secrets);
+                case MQTT -> new MqttSender(url, secrets);
+            };
+        } catch (Exception e) {
+            throw new CompletionException(e);
+        }
+    }
+
+    /** The libraries of brokers open their own sockets, so only the named hosts are checked. One of several may well be unknown. */
+    private static void check(OutboundGuard guard, String host) throws ForbiddenAddressException {
+        try {
+            for (InetAddress address : InetAddress.getAllByName(host)) {
+                guard.check(address);
+            }
+        } catch (UnknownHostException e) {
+            LOG.debug("{} is unknown", host, e);
+        }
+    }
+
+    /** The innermost message names the cause, and the outer ones only the library's step. */
+    private static String reason(Throwable failure) {
+        String reason = failure instanceof TimeoutException
+                ? "it has not answered in time"
+                : failure.getClass().getSimpleName();
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            String message = cause.getMessage();
+            if (message != null && !message.isBlank()) {
+                reason = switch (cause) {
+                    case UnknownHostException _ -> "unknown host " + message;
+                    case SSLException _ -> "TLS has failed: " + message;
+                    case ClassNotFoundException _ -> "the installation lacks the class " + message;
+                    default -> message;
+                };
+            }
+        }
+        return reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS)).replaceAll("[\\p{Cntrl}\\p{Cs}]", " ");
+    }
+
+    private void drop(EventTarget target, Connection connection) {
+        if (open.remove(target, connection)) {
+            connection.sender().thenAcceptAsync(EventSender::close, Thread::startVirtualThread);
+        }
+    }
+
+    /** Closes the senders that have been idle, such as those of changed and removed targets. */
+    public void closeIdle() {
+        open.forEach((target, connection) -> {
+            if (clock.millis() - connection.usedMillis().get() > IDLE.toMillis()) {
+                drop(target, connection);
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        open.forEach(this::drop);
+    }
+}

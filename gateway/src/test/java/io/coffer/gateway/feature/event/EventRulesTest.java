@@ -1,0 +1,47 @@
+package io.coffer.gateway.feature.event;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.bucket.Origin;
+import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.gateway.core.xml.NotificationConfiguration;
+import io.coffer.gateway.feature.event.sender.EventTarget;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EventRulesTest {
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            arn:aws:sqs:::t,        a+b/, '',     a b/x, true
+            arn:aws:sqs:::t,        a b/, '',     a b/x, true
+            arn:aws:sqs:::t,        '',   %C3%A9, café,  true
+            arn:aws:sqs:::t,        '',   9,      café,  false
+            arn:aws:sqs:::t,        100%, '',     100%,  true
+            arn:minio:sqs::t:kafka, a+b/, '',     a b/x, false
+            '',                     a+b/, '',     a b/x, false
+            """)
+    void onlyAmazonsFiltersMayBeEncoded(String arn, String prefix, String suffix, String key, boolean selected) {
+        EventRules rules = new EventRules(
+                "b",
+                "123456789012",
+                "r",
+                List.of(new EventRules.Placed(
+                        1,
+                        new NotificationConfiguration.Rule(
+                                "Queue", "i", arn, List.of("s3:ObjectCreated:*"), prefix, suffix))));
+        ObjectChange change = new ObjectChange(
+                1,
+                ObjectChange.Kind.OBJECT_PUT,
+                ObjectChange.Cause.BY_CLIENT,
+                key,
+                new VersionId(1),
+                true,
+                0,
+                "",
+                "",
+                Origin.UNKNOWN);
+        assertThat(rules.select(change, EventTarget.Format.AMAZON).isPresent()).isEqualTo(selected);
+    }
+}

@@ -1,0 +1,331 @@
+package io.coffer.it.event;
+
+import static io.coffer.it.event.EventSetup.bucketFor;
+import static io.coffer.it.event.EventSetup.client;
+import static io.coffer.it.event.EventSetup.json;
+import static io.coffer.it.event.EventSetup.put;
+import static io.coffer.it.event.EventSetup.rule;
+import static io.coffer.it.event.EventSetup.target;
+import static io.coffer.it.event.EventSetup.tryTarget;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
+import io.coffer.common.suite.Suite;
+import io.coffer.it.OwnStore;
+import io.coffer.it.StoreProcess;
+import io.coffer.it.identity.Daemon;
+import io.coffer.it.store.Store;
+import io.nats.client.Nats;
+import io.nats.client.Options;
+import io.nats.client.api.OrderedConsumerConfiguration;
+import io.nats.client.api.StreamConfiguration;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.eclipse.paho.client.mqttv3.MqttClient;
+import org.eclipse.paho.client.mqttv3.MqttConnectOptions;
+import org.eclipse.paho.client.mqttv3.persist.MemoryPersistence;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Real brokers, each with TLS and a password, and MinIO's client. */
+@OwnStore
+@Tag(Suite.COUNTERPARTS)
+class BrokersIT {
+    private static final String USER = "coffer";
+    private static final String PASSWORD = "pass:word;1";
+    private static final int OBJECTS = 30;
+
+    @TempDir
+    private static Path directory;
+
+    private static StoreProcess process;
+    private static Store store;
+    private static String certificate;
+
+    private final Queue<String> received = new ConcurrentLinkedQueue<>();
+    private final int port = Daemon.freePort();
+    private final int tlsPort = Daemon.freePort();
+
+    BrokersIT() throws IOException {}
+
+    @BeforeAll
+    static void start() throws Exception {
+        run(
+                "openssl req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out cert.pem -subj /CN=broker -addext subjectAltName=DNS:localhost");
+        certificate = Files.readString(directory.resolve("cert.pem"));
+        process = StoreProcess.start(List.of(directory.resolve("coffer")));
+        store = client(process);
+    }
+
+    @AfterAll
+    static void stop() {
+        store.close();
+        process.close();
+    }
+
+    private static ProcessBuilder command(String... words) {
+        ProcessBuilder builder =
+                new ProcessBuilder(words).directory(directory.toFile()).redirectErrorStream(true);
+        if (store != null) {
+            builder.environment()
+                    .put(
+                            "MC_HOST_coffer",
+                            store.endpoint()
+                                    .toString()
+                                    .replace("://", "://" + store.accessKey() + ":" + store.secretKey() + "@"));
+        }
+        builder.environment()
+                .putAll(Map.of(
+                        "MC_CONFIG_DIR",
+                        directory.resolve("mc").toString(),
+                        "MINIO_UPDATE",
+                        "off",
+                        "LC_ALL",
+                        "C.UTF-8"));
+        return builder;
+    }
+
+    private static String run(String script) throws IOException, InterruptedException {
+        Process child = command("sh", file("script", script)).start();
+        String output = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(child.waitFor()).as(script + ": " + output).isZero();
+        return output;
+    }
+
+    /** In the text, {@code DIR} stands for the test's directory. */
+    private static String file(String name, String text) throws IOException {
+        return Files.writeString(directory.resolve(name), text.replace("DIR", directory.toString()))
+                .toString();
+    }
+
+    private static String test(Map<String, String> definition) {
+        return store.admin(
+                        "POST",
+                        "/v1/event-targets/"
+                                + target(store, definition).path("name").asString() + "/test")
+                .send()
+                .text();
+    }
+
+    private Map<String, String> definition(String url, String host, String password) {
+        return Map.of(
+                "url", url.formatted(host + ":" + tlsPort), "user", USER, "password", password, "ca", certificate);
+    }
+
+    /** @param url with {@code %s} for the server */
+    private void deliversTo(String url, Runnable fetch) {
+        assertThat(test(definition(url, "localhost", "wrong"))).contains("TargetFailed");
+        assertThat(test(definition(url, "127.0.0.1", PASSWORD)))
+                .as("the certificate has another name")
+                .contains("TargetFailed");
+        String bucket = bucketFor(store, target(store, definition(url, "localhost", PASSWORD)));
+        IntStream.range(0, OBJECTS).forEach(i -> put(store, bucket, "key-" + i));
+
+        await().atMost(Webhook.PATIENCE).pollInSameThread().untilAsserted(() -> {
+            fetch.run();
+            assertThat(received.stream()
+                            .map(text -> JsonMapper.shared()
+                                    .readTree(text)
+                                    .at("/Records/0/s3/object/key")
+                                    .asString("test"))
+                            .distinct())
+                    .hasSize(OBJECTS + 1)
+                    .contains("test", "key-0");
+        });
+    }
+
+    @Test
+    void kafka() throws Exception {
+        Path libraries = Path.of(
+                System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache"),
+                "coffer/kafka");
+        assumeTrue(Files.exists(libraries), "'.ci/run counterparts' fetches Kafka");
+        run("cat key.pem cert.pem > both.pem");
+        String settings = file("kafka.properties", """
+                node.id=1
+                process.roles=broker,controller
+                listeners=PLAINTEXT://127.0.0.1:%1$d,SASL_SSL://127.0.0.1:%2$d,CONTROLLER://127.0.0.1:%3$d
+                advertised.listeners=PLAINTEXT://127.0.0.1:%1$d,SASL_SSL://localhost:%2$d
+                listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SASL_SSL:SASL_SSL,CONTROLLER:PLAINTEXT
+                controller.listener.names=CONTROLLER
+                controller.quorum.voters=1@127.0.0.1:%3$d
+                log.dirs=DIR/kafka
+                ssl.keystore.type=PEM
+                ssl.keystore.location=DIR/both.pem
+                sasl.enabled.mechanisms=PLAIN
+                listener.name.sasl_ssl.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required user_coffer="%4$s";
+                """.formatted(port, tlsPort, Daemon.freePort(), PASSWORD));
+        String java = Path.of(System.getProperty("java.home"), "bin/java") + " -Xmx512m -XX:TieredStopAtLevel=1 -cp '"
+                + libraries + "/*' ";
+        run(java + "kafka.tools.StorageTool format -t AAAAAAAAAAAAAAAAAAAAAg -c " + settings);
+        try (Daemon _ = new Daemon(
+                        directory.resolve("kafka.log"), port, "sh", "-c", "exec " + java + "kafka.Kafka " + settings);
+                KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
+                        Map.of(
+                                "bootstrap.servers",
+                                "127.0.0.1:" + port,
+                                "auto.offset.reset",
+                                "earliest",
+                                "enable.metrics.push",
+                                false),
+                        new StringDeserializer(),
+                        new StringDeserializer())) {
+            await().atMost(Webhook.PATIENCE)
+                    .pollInSameThread()
+                    .until(() -> !consumer.partitionsFor("events").isEmpty());
+            consumer.assign(List.of(new TopicPartition("events", 0)));
+            deliversTo(
+                    "kafkas://%s/events",
+                    () -> consumer.poll(Duration.ofMillis(200)).forEach(record -> received.add(record.value())));
+        }
+    }
+
+    @Test
+    void rabbitMq() throws Exception {
+        Daemon.assumeInstalled("/usr/lib/rabbitmq/bin/rabbitmq-server", "rabbitmq-server");
+        int mapper = Daemon.freePort();
+        file("plugins", "[].");
+        file("rabbitmq.conf", """
+                listeners.tcp.1 = 127.0.0.1:%d
+                listeners.ssl.1 = 127.0.0.1:%d
+                ssl_options.certfile = DIR/cert.pem
+                ssl_options.keyfile = DIR/key.pem
+                default_user = %s
+                default_pass = %s
+                """.formatted(port, tlsPort, USER, PASSWORD));
+        String start = file("rabbitmq", """
+                export HOME=DIR LC_ALL=C.UTF-8 ERL_EPMD_PORT=%d RABBITMQ_DIST_PORT=%d RABBITMQ_NODENAME=rabbit@localhost RABBITMQ_CONFIG_FILE=DIR/rabbitmq.conf
+                export RABBITMQ_MNESIA_BASE=DIR/mnesia RABBITMQ_LOG_BASE=DIR/logs RABBITMQ_ENABLED_PLUGINS_FILE=DIR/plugins
+                export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS='-start_epmd false -kernel inet_dist_use_interface {127,0,0,1}'
+                exec /usr/lib/rabbitmq/bin/rabbitmq-server
+                """.formatted(mapper, Daemon.freePort()));
+        ConnectionFactory factory = new ConnectionFactory();
+        factory.setHost("127.0.0.1");
+        factory.setPort(port);
+        factory.setUsername(USER);
+        factory.setPassword(PASSWORD);
+        try (Daemon _ = new Daemon(
+                        directory.resolve("epmd.log"), mapper, "epmd", "-address", "127.0.0.1", "-port", "" + mapper);
+                Daemon _ = new Daemon(directory.resolve("rabbitmq.log"), tlsPort, "sh", start);
+                Connection connection = factory.newConnection()) {
+            Channel channel = connection.createChannel();
+            channel.queueDeclare("events", true, false, false, Map.of());
+            channel.basicConsume(
+                    "events",
+                    true,
+                    (_, message) -> received.add(new String(message.getBody(), StandardCharsets.UTF_8)),
+                    _ -> {});
+            assertThat(test(definition("amqps://%s?routing-key=none", "localhost", PASSWORD)))
+                    .contains("no queue is bound");
+            deliversTo("amqps://%s?routing-key=events", () -> {});
+        }
+    }
+
+    @Test
+    void nats() throws Exception {
+        Daemon.assumeInstalled("/usr/sbin/nats-server", "nats-server");
+        String settings = file("nats.conf", """
+                listen: 127.0.0.1:%d
+                jetstream { store_dir: "DIR/nats" }
+                tls { cert_file: "DIR/cert.pem", key_file: "DIR/key.pem" }
+                authorization { user: "%s", password: "%s" }
+                """.formatted(tlsPort, USER, PASSWORD));
+        try (Daemon _ = new Daemon(directory.resolve("nats.log"), tlsPort, "/usr/sbin/nats-server", "-c", settings);
+                var connection = Nats.connect(new Options.Builder()
+                        .server("nats://127.0.0.1:" + tlsPort)
+                        .opentls()
+                        .userInfo(USER, PASSWORD)
+                        .build())) {
+            assertThat(test(definition("natss://%s/events", "localhost", PASSWORD)))
+                    .contains("no stream has stored");
+            assertThat(test(definition("natss://%s/events?jetstream=false", "localhost", PASSWORD)))
+                    .isEmpty();
+            connection
+                    .jetStreamManagement()
+                    .addStream(StreamConfiguration.builder()
+                            .name("events")
+                            .subjects("events")
+                            .build());
+            connection
+                    .getStreamContext("events")
+                    .createOrderedConsumer(new OrderedConsumerConfiguration())
+                    .consume(message -> received.add(new String(message.getData(), StandardCharsets.UTF_8)));
+            deliversTo("natss://%s/events", () -> {});
+        }
+    }
+
+    @Test
+    void mosquitto() throws Exception {
+        Daemon.assumeInstalled("/usr/sbin/mosquitto", "mosquitto");
+        run("mosquitto_passwd -b -c passwords " + USER + " '" + PASSWORD + "'");
+        String settings = file("mosquitto.conf", """
+                user %s
+                password_file DIR/passwords
+                listener %d 127.0.0.1
+                listener %d 127.0.0.1
+                certfile DIR/cert.pem
+                keyfile DIR/key.pem
+                """.formatted(System.getProperty("user.name"), port, tlsPort));
+        MqttConnectOptions options = new MqttConnectOptions();
+        options.setUserName(USER);
+        options.setPassword(PASSWORD.toCharArray());
+        try (Daemon _ = new Daemon(directory.resolve("mosquitto.log"), tlsPort, "/usr/sbin/mosquitto", "-c", settings);
+                MqttClient client = new MqttClient("tcp://127.0.0.1:" + port, "reader", new MemoryPersistence())) {
+            client.connect(options);
+            client.subscribe(
+                    "s3/events",
+                    1,
+                    (_, message) -> received.add(new String(message.getPayload(), StandardCharsets.UTF_8)));
+            try {
+                deliversTo("mqtts://%s/s3/events", () -> {});
+            } finally {
+                client.disconnect();
+            }
+        }
+    }
+
+    @Test
+    void mcAddsListsAndRemovesRulesAndWatches() throws Exception {
+        assumeTrue(command("sh", "-c", "command -v mc").start().waitFor() == 0, "mc is not on the PATH");
+        String bucket = store.newBucket();
+        Path watched = directory.resolve("watch.log");
+        Process watch = command("mc", "watch", "--json", "coffer/" + bucket)
+                .redirectOutput(watched.toFile())
+                .start();
+        try (Webhook hook = new Webhook()) {
+            json(tryTarget(store, "event-targets/PRIMARY", Map.of("url", hook.url(), "format", "minio")));
+            String rule = "coffer/" + bucket + " arn:minio:sqs::PRIMARY:webhook --event put,delete,get --suffix .jpg";
+            run("mc event add " + rule);
+            assertThat(run("mc event ls coffer/" + bucket))
+                    .contains("arn:minio:sqs::PRIMARY:webhook", "s3:ObjectCreated:*", "suffix=\".jpg\"");
+            await().atMost(Webhook.PATIENCE).pollInterval(Duration.ofSeconds(1)).until(() -> {
+                put(store, bucket, "a%20b/c.jpg");
+                return Files.readString(watched).contains(bucket + "/a b/c.jpg");
+            });
+            assertThat(hook.awaitEvents(1)).containsOnly("s3:ObjectCreated:Put a+b%2Fc.jpg");
+            run("mc event rm " + rule);
+            assertThat(run("mc event ls coffer/" + bucket)).isBlank();
+        } finally {
+            watch.destroyForcibly();
+        }
+    }
+}

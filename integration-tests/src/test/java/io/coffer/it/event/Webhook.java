@@ -1,0 +1,83 @@
+package io.coffer.it.event;
+
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A webhook on loopback that keeps the messages which it acknowledges. */
+public final class Webhook implements AutoCloseable {
+    static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private final HttpServer server;
+    private final Queue<Received> received = new ConcurrentLinkedQueue<>();
+    private volatile int status = 200;
+
+    record Received(Headers headers, String body) {
+        JsonNode json() {
+            return JsonMapper.shared().readTree(body);
+        }
+    }
+
+    public Webhook() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 128);
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+                int answer = status;
+                if (answer == 200) {
+                    received.add(new Received(exchange.getRequestHeaders(), body));
+                }
+                exchange.sendResponseHeaders(answer, -1);
+            }
+        });
+        server.start();
+    }
+
+    public String url() {
+        return "http://127.0.0.1:" + server.getAddress().getPort() + "/hidden-path";
+    }
+
+    public void answer(int newStatus) {
+        status = newStatus;
+    }
+
+    List<Received> received() {
+        return List.copyOf(received);
+    }
+
+    /** The records in the order of their first arrival. */
+    List<JsonNode> records() {
+        return received.stream()
+                .flatMap(message -> message.json().path("Records").valueStream())
+                .distinct()
+                .toList();
+    }
+
+    /** Each event as its name and its key. */
+    public List<String> events() {
+        return records().stream()
+                .map(record -> record.path("eventName").asString() + " "
+                        + record.at("/s3/object/key").asString())
+                .toList();
+    }
+
+    public List<String> awaitEvents(int count) {
+        return await().atMost(PATIENCE).until(this::events, events -> events.size() >= count);
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

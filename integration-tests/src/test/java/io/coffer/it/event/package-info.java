@@ -1,0 +1,2 @@
+/** Events of buckets: their delivery to webhooks, brokers and watching clients. */
+package io.coffer.it.event;
