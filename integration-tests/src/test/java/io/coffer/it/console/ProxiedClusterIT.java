@@ -246,7 +246,7 @@ class ProxiedClusterIT {
             console.button("Give up").click();
             assertThat(line).isHidden();
         }
-        assertThat(console.text("Redundancy is back")).isVisible();
+        assertThat(console.text("Data without redundancy")).isVisible();
         String key = lost.getFirst().get("key").asString();
         assertThat(store.request("GET", "/" + bucket + "/" + key).send().status())
                 .isEqualTo(410);
