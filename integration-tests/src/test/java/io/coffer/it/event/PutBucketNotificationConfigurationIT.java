@@ -228,10 +228,11 @@ class PutBucketNotificationConfigurationIT {
                 .isEqualTo("v1,"
                         + Base64.getEncoder().encodeToString(mac.doFinal(signed.getBytes(StandardCharsets.UTF_8))));
         assertThat(message.headers().getFirst("authorization")).isEqualTo("Bearer hidden-token");
-        assertThat(store.admin("GET", "/v1/event-targets").send().text()
-                        + store.admin("GET", "/v1/audit").send().text()
-                        + process.output())
-                .contains("PutEventTarget")
+        String audit = await().atMost(Webhook.PATIENCE)
+                .until(
+                        () -> store.admin("GET", "/v1/audit").send().text(),
+                        text -> text.contains(target.path("name").asString()));
+        assertThat(store.admin("GET", "/v1/event-targets").send().text() + audit + process.output())
                 .doesNotContain("hidden-token", "hidden-path", secret);
     }
 
