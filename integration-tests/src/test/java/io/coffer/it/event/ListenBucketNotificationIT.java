@@ -57,4 +57,14 @@ class ListenBucketNotificationIT {
                             .send());
         }
     }
+
+    @Test
+    void theParameterDeletesNoBucket() {
+        String bucket = store.newBucket();
+        assertThat(store.request("DELETE", "/" + bucket + "?events=s3%3AObjectCreated%3A%2A")
+                        .send()
+                        .status())
+                .isEqualTo(405);
+        assertThat(store.request("HEAD", "/" + bucket).send().status()).isEqualTo(200);
+    }
 }

@@ -107,6 +107,7 @@ final class KnownOperations {
             OBJECT PUT tagging PutObjectTagging
             OBJECT PUT uploadId UploadPart
             BUCKET DELETE force_delete ForceDeleteBucket
+            BUCKET GET events ListenBucketNotification
             OBJECT PUT append AppendObject
             OBJECT PUT compose ComposeObject
             """;

@@ -70,8 +70,7 @@ final class OtherApis {
                 && !(parsed.target() instanceof Target.ObjectTarget)
                 && !isWatch(parsed)) {
             throw new RequestException(
-                    RequestError.NOT_IMPLEMENTED,
-                    "The stream of events needs a GET of one bucket, and the names of events.");
+                    RequestError.NOT_IMPLEMENTED, "The stream of events needs one bucket and the names of events.");
         }
         Map<String, String> features = parsed.target() instanceof Target.ObjectTarget ? ON_OBJECTS : ON_BUCKETS;
         for (QueryParameters.Parameter parameter : parsed.query().list()) {
@@ -84,7 +83,6 @@ final class OtherApis {
 
     private static boolean isWatch(Request parsed) {
         return parsed.target() instanceof Target.BucketTarget
-                && (parsed.method().equals("GET") || parsed.method().equals("OPTIONS"))
                 && Subresources.in(parsed.query()).contains(Subresources.EVENTS);
     }
 }

@@ -48,7 +48,7 @@ public final class BucketEvents implements Measured {
         clock = parts.clock();
         targets = new EventTargets(metadata, parts.sealer(), parts.secrets());
         connections = new TargetConnections(targets, parts.outbound(), clock);
-        logs = new ChangeLogs(metadata, parts.maps());
+        logs = new ChangeLogs(metadata, parts.maps(), parts.buckets());
         notifications = new Notifications(parts.buckets(), parts.documents(), targets, connections, this::wake);
         watches = new Watches(metadata, parts.buckets());
     }

@@ -3,10 +3,8 @@ package io.coffer.gateway.feature.event;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.change.ChangeCommand;
 import io.coffer.common.metadata.change.ChangeLogsReply;
@@ -16,6 +14,7 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BucketService;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +25,10 @@ import java.util.function.Consumer;
 public final class ChangeLogs {
     private final MetadataService metadata;
     private final ClusterMapCache maps;
+    private final BucketService buckets;
 
-    ChangeLogs(MetadataService metadata, ClusterMapCache maps) {
+    ChangeLogs(MetadataService metadata, ClusterMapCache maps, BucketService buckets) {
+        this.buckets = buckets;
         this.metadata = metadata;
         this.maps = maps;
     }
@@ -66,15 +67,8 @@ public final class ChangeLogs {
     }
 
     /** Empty once the bucket is deleted. */
-    public Optional<Bucket> bucket(BucketId id) throws RefusedException, RequestException {
-        try {
-            return Optional.of(metadata.query(new BucketQuery.GetBucketById(id)).bucket());
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_BUCKET) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+    public Optional<Bucket> bucket(BucketId id) throws RequestException {
+        return buckets.find(id);
     }
 
     /** Sets the limit of each group. */

@@ -81,7 +81,8 @@ public final class Notifications {
      */
     public void put(Bucket bucket, NotificationConfiguration configuration, Request request, boolean validate)
             throws RequestException {
-        if (configuration.rules().isEmpty() && !buckets.has(bucket, DocumentKind.SUBSCRIPTIONS)) {
+        if (configuration.rules().isEmpty()
+                && !buckets.find(bucket.id()).orElse(bucket).settings().hasChangeLog()) {
             return;
         }
         buckets.requireVersion(KnownVersions.DISK_FAULTS);

@@ -2,6 +2,7 @@ package io.coffer.gateway.store.object;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -31,6 +32,7 @@ import io.coffer.gateway.store.metadata.Refusals;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -249,15 +251,14 @@ public final class BucketService {
         }
     }
 
-    /** Whether a document is stored by now, which a cached bucket may not show. */
-    public boolean has(Bucket bucket, DocumentKind kind) throws RequestException {
+    /** The bucket as it is stored by now, past the cache; empty once it is deleted. */
+    public Optional<Bucket> find(BucketId id) throws RequestException {
         try {
-            return metadata.query(new BucketQuery.GetBucketById(bucket.id()))
-                    .bucket()
-                    .settings()
-                    .documents()
-                    .containsKey(kind);
+            return Optional.of(metadata.query(new BucketQuery.GetBucketById(id)).bucket());
         } catch (RefusedException e) {
+            if (e.refusal() == Refusal.NO_SUCH_BUCKET) {
+                return Optional.empty();
+            }
             throw Refusals.toS3(e);
         }
     }

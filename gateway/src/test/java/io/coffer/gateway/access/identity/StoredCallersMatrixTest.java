@@ -115,7 +115,7 @@ final class StoredCallersMatrixTest extends IdentityFixture {
 
     private FakeExchange request(Route route, Sender sender) throws RequestException {
         Map<String, String> query = new TreeMap<>(route.queryValues());
-        route.subresources().forEach(name -> query.putIfAbsent(name, ""));
+        route.subresources().forEach(name -> query.putIfAbsent(name, name.equals("events") ? "s3:ObjectAcl:Put" : ""));
         String target = switch (route.kind()) {
                     case SERVICE -> "/";
                     case BUCKET -> "/photos";

@@ -110,7 +110,6 @@ final class OtherApisTest {
     @CsvSource({
         "GET, /?events=s3%3AObjectCreated%3A%2A, stream of events",
         "DELETE, /photos?events=, stream of events",
-        "DELETE, /photos?events=s3%3AObjectCreated%3A%2A, stream of events",
         "PUT, /photos?replication-reset, control of replication",
         "DELETE, /photos?mdsearch, search of metadata",
         "GET, /photos/k?lambdaArn=a, transformation of objects"

@@ -32,7 +32,14 @@ final class SignatureMatrixTest {
         static Way to(OperationSpec spec) {
             Route route = spec.route();
             TreeMap<String, String> query = new TreeMap<>();
-            route.subresources().forEach(name -> query.put(name, name.equals("uploadId") ? "u" : ""));
+            route.subresources()
+                    .forEach(name -> query.put(
+                            name,
+                            switch (name) {
+                                case "uploadId" -> "u";
+                                case "events" -> "s3:ObjectCreated:*";
+                                default -> "";
+                            }));
             route.queryValues().forEach((name, value) -> query.put(name, value.isEmpty() ? "1" : value));
             String path = switch (route.kind()) {
                 case SERVICE -> "/";
