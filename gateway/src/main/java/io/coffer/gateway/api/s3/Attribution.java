@@ -36,11 +36,7 @@ final class Attribution {
     }
 
     private static String principal(Request request) {
-        return switch (request.identity().principal()) {
-            case Principal.Root root -> "AWS:" + root.account().value();
-            case Principal.User user -> "AWS:" + user.id();
-            case Principal.RoleSession session -> "AWS:" + session.roleId() + ":" + session.sessionName();
-            default -> "Anonymous";
-        };
+        Principal principal = request.identity().principal();
+        return principal instanceof Principal.Anonymous ? "Anonymous" : "AWS:" + principal.userId();
     }
 }
