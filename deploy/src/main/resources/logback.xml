@@ -8,6 +8,8 @@
   <logger name="org.apache.ratis.util.JmxRegister" level="OFF"/>
   <!-- The clients of brokers report every attempt to connect, and the delivery of events reports a failing target once. -->
   <logger name="org.apache.kafka" level="OFF"/>
+  <logger name="software.amazon.awssdk" level="OFF"/>
+  <logger name="org.apache.hc" level="OFF"/>
   <logger name="com.rabbitmq" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="log"/>

@@ -258,6 +258,7 @@ final class ApiLayer {
                 features.quotas,
                 features.branding,
                 features.events,
+                store.remotes,
                 parts.readiness(),
                 parts.copied(),
                 parts.metrics(),

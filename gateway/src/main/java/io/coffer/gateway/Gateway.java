@@ -276,6 +276,7 @@ public final class Gateway implements Measured {
                 store.rewriting.shutdownNow();
                 others.close();
                 features.cache.close();
+                store.remotes.close();
                 metering.close();
                 features.history.finish();
             }

@@ -21,6 +21,7 @@ import io.coffer.gateway.store.object.BucketService;
 import io.coffer.gateway.store.object.ObjectReader;
 import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.object.ObjectWriter;
+import io.coffer.gateway.store.remote.Remotes;
 import io.coffer.gateway.store.rewrite.Rewrites;
 import java.time.InstantSource;
 import java.util.List;
@@ -43,6 +44,7 @@ final class StoreLayer {
     final Rewrites rewrites;
     final ExecutorService rewriting = Executors.newVirtualThreadPerTaskExecutor();
     final Protections protections;
+    final Remotes remotes;
     final KeyStore keys;
     final RootKeyWatch rootKeys;
     private final ChunkStores stores;
@@ -55,6 +57,8 @@ final class StoreLayer {
         places = new ChunkPlaces(
                 maps, parts.stores(), new MemberHealth(Ticker.SYSTEM), parts.repairs(), settings.location());
         DegradedWrites degraded = new DegradedWrites(metadata);
+        remotes =
+                new Remotes(metadata, parts.sealer().sealer(), parts.outbound().configured());
         reader = new ObjectReader(metadata, places, parts.buffers());
         writer = new ObjectWriter(places, reader, degraded, metadata.idClock(), parts.random(), settings.writes());
         coder = writer.standInCoder(metadata);

@@ -86,6 +86,7 @@ final class ArchitectureTest {
             Map.entry(
                     "broker clients",
                     Set.of("org.apache.kafka..", "com.rabbitmq..", "io.nats..", "org.eclipse.paho..")),
+            Map.entry("AWS SDK", Set.of("software.amazon.awssdk..", "org.apache.hc..")),
             Map.entry("Zstandard", Set.of("com.github.luben.zstd..")),
             Map.entry("Caffeine", Set.of("com.github.benmanes.caffeine..")),
             Map.entry("picocli", Set.of("picocli..")),
@@ -230,8 +231,9 @@ final class ArchitectureTest {
                         "StoreClient",
                         "SharedSecret",
                         "VaultClient",
-                        "ClusterLayout", // It and the next two read their own stored data.
+                        "ClusterLayout", // It and the next ones read their own stored data.
                         "EventRules",
+                        "Remotes",
                         "EventTargets");
     }
 

@@ -37,6 +37,7 @@ public final class ValueNames {
     public static final String ALARM_LEDGER = listed("alarm-ledger/");
     public static final String EVENT_TARGETS = listed("event-targets");
     public static final String ACCOUNT_EVENT_TARGETS = listed("account-event-targets/");
+    public static final String REMOTES = listed("remotes");
     public static final String BRANDING = listed("branding");
     public static final String DECLARED_STATE = listed("declared-state");
     public static final String PRICES = listed("prices");

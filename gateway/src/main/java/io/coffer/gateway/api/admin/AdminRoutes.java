@@ -12,6 +12,7 @@ import io.coffer.gateway.api.admin.price.PriceRoutes;
 import io.coffer.gateway.api.admin.profile.ProfileRoutes;
 import io.coffer.gateway.api.admin.quota.QuotaRoutes;
 import io.coffer.gateway.api.admin.quota.RateLimitRoutes;
+import io.coffer.gateway.api.admin.remote.RemoteRoutes;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
@@ -42,6 +43,7 @@ final class AdminRoutes {
         routes.addAll(UsageRoutes.of(parts, reach));
         routes.addAll(HostRoutes.of(parts));
         routes.addAll(EventRoutes.of(parts, reach));
+        routes.addAll(RemoteRoutes.of(parts, reach));
         routes.addAll(InspectionRoutes.of(parts, reach));
         routes.addAll(SupportRoutes.of(parts, routes));
         routes.addAll(ClusterRoutes.of(parts));

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -61,6 +62,22 @@ public final class Trust {
         return of(parse(new ByteArrayInputStream(pem)));
     }
 
+    /**
+     * Only the authorities in a PEM text that a user has given; {@link #SYSTEM} if it is empty.
+     *
+     * @throws IllegalArgumentException with the cause
+     */
+    public static Trust ofGiven(String pem) {
+        try {
+            if (!pem.isEmpty() && !pem.contains("-----BEGIN CERTIFICATE-----")) {
+                throw new IOException("there is no BEGIN CERTIFICATE");
+            }
+            return pem.isEmpty() ? SYSTEM : ofPem(pem.getBytes(StandardCharsets.UTF_8));
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalArgumentException("the certificates to trust are not in PEM: " + e.getMessage(), e);
+        }
+    }
+
     /** The authorities in this PEM text and those of the Java runtime. */
     public static Trust ofPemAndSystem(byte[] pem) throws GeneralSecurityException, IOException {
         List<Certificate> authorities = parse(new ByteArrayInputStream(pem));
@@ -115,6 +132,11 @@ public final class Trust {
         TrustManager chains = (managers == null ? managersOf(null) : managers)[0];
         checking.init(null, new TrustManager[] {new NameCheck((X509ExtendedTrustManager) chains)}, null);
         return checking;
+    }
+
+    /** Null for the authorities of the Java runtime. */
+    TrustManager @Nullable [] managers() {
+        return managers;
     }
 
     /** For the HTTP client of the JDK; empty if its default context applies. */

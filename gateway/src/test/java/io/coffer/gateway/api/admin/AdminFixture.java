@@ -12,6 +12,7 @@ import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.relay.Relay;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.Sealer;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.access.auth.AccountBlocks;
 import io.coffer.gateway.access.auth.AuthSettings;
@@ -79,6 +80,7 @@ import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.object.BucketService;
 import io.coffer.gateway.store.object.ObjectReader;
 import io.coffer.gateway.store.object.ObjectService;
+import io.coffer.gateway.store.remote.Remotes;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -167,6 +169,9 @@ abstract class AdminFixture {
             quotaSurvey::atSoftLevel,
             clock));
 
+    final Remotes remotes =
+            new Remotes(metadata, new Sealer(new byte[32], new SecureRandom()), Outbound.DEFAULT.tenants());
+
     final AdminService service = new AdminService(new AdminParts(
             new RequestIds(clock, () -> random),
             new Authenticator(
@@ -239,6 +244,7 @@ abstract class AdminFixture {
                     Outbound.DEFAULT,
                     clock,
                     new SecureRandom())),
+            remotes,
             () -> notReady,
             () -> copied,
             () -> "coffer_up 1\n",

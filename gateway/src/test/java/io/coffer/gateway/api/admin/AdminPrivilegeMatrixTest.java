@@ -261,6 +261,10 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FTAL      PUT accounts/lab/event-targets/t {'url':'https://hooks.example.org/'}
             FTAL      DELETE accounts/lab/event-targets/t
             FTAL      POST accounts/lab/event-targets/t/test
+            FOR       GET remotes
+            F         PUT remotes/r {}
+            F         DELETE remotes/r
+            FO        POST remotes/r/test
             FOR       GET events
             F         PUT events {'maxBytes':1}
             FORTAL    GET buckets/lab-data/events

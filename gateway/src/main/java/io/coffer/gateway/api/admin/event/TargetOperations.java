@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.admin.event;
 
-import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -16,11 +15,9 @@ import io.coffer.gateway.feature.event.sender.EventTargets;
 import io.coffer.gateway.feature.event.sender.TargetId;
 import io.coffer.gateway.feature.event.sender.TargetSecrets;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** Event targets in the admin API. Thread-safe. */
 final class TargetOperations {
@@ -58,23 +55,11 @@ final class TargetOperations {
     }
 
     Page<ListedEventTarget> listOfCluster(AdminRequest request) throws RequestException {
-        List<EventTarget> targets = events.targets().of("");
-        Map<AccountId, String> names = reach.names(
-                request,
-                targets.stream()
-                        .flatMap(target -> target.accounts().stream())
-                        .filter(account -> !account.equals(EventTarget.EVERYONE))
-                        .map(AccountId::new));
-        return Page.all(targets.stream()
-                .map(target -> listed(
-                        target,
-                        target.url(),
-                        target.accounts().stream()
-                                .map(account -> account.equals(EventTarget.EVERYONE)
-                                        ? account
-                                        : names.getOrDefault(new AccountId(account), account))
-                                .toList()))
-                .toList());
+        List<ListedEventTarget> listed = new ArrayList<>();
+        for (EventTarget target : events.targets().of("")) {
+            listed.add(listed(target, target.url(), reach.namesOrAll(request, target.accounts())));
+        }
+        return Page.all(listed);
     }
 
     Page<ListedEventTarget> listOfAccount(AdminRequest request) throws AdminException, RequestException {
@@ -107,7 +92,8 @@ final class TargetOperations {
                 request.optional("password"),
                 request.optional("signingSecret").strip(),
                 request.optional("ca").strip());
-        List<String> accounts = id.belongsToCluster() ? accounts(request) : List.of();
+        List<String> accounts =
+                id.belongsToCluster() ? reach.idsOrAll(request, request.optional("accounts")) : List.of();
         try {
             EventTargets.Stored stored = events.targets().put(id, secrets, format, accounts);
             request.note("url", stored.target().url());
@@ -115,18 +101,6 @@ final class TargetOperations {
         } catch (IllegalArgumentException e) {
             throw AdminException.invalid(String.valueOf(e.getMessage()));
         }
-    }
-
-    private List<String> accounts(AdminRequest request) throws AdminException, RequestException {
-        String given = request.optional("accounts");
-        Set<String> ids = new TreeSet<>();
-        for (String name : (given.isBlank() ? AdminScopeCheck.OWN_ACCOUNT : given).split(",")) {
-            ids.add(
-                    name.strip().equals(EventTarget.EVERYONE)
-                            ? EventTarget.EVERYONE
-                            : reach.account(request, name.strip()).id().value());
-        }
-        return List.copyOf(ids);
     }
 
     void remove(AdminRequest request) throws AdminException, RefusedException, RequestException {

@@ -3,6 +3,7 @@ package io.coffer.gateway.api.admin.route;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.Refusals;
+import java.io.IOException;
 
 /** A refused admin request. Carries no stack trace. */
 public final class AdminException extends Exception {
@@ -31,6 +32,15 @@ public final class AdminException extends Exception {
 
     public static AdminException noSuchKey(String accessKey) {
         return new AdminException(404, "NoSuchAccessKey", "there is no access key '" + accessKey + "'");
+    }
+
+    public static AdminException noSuchRemote(String name) {
+        return new AdminException(
+                404, "NoSuchRemote", "there is no remote '" + name + "'; 'coffer admin remote set' adds one");
+    }
+
+    public static AdminException remoteFailed(String name, IOException cause) {
+        return new AdminException(502, "RemoteFailed", "the remote '" + name + "' has failed: " + cause.getMessage());
     }
 
     public static AdminException noSuchPolicy(String name) {

@@ -35,6 +35,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.object.BucketService;
 import io.coffer.gateway.store.object.ObjectService;
+import io.coffer.gateway.store.remote.Remotes;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
@@ -89,6 +90,7 @@ public record AdminParts(
         Quotas quotas,
         StoredBranding branding,
         BucketEvents events,
+        Remotes remotes,
         Supplier<Optional<String>> readiness,
         BooleanSupplier copied,
         Supplier<String> metrics,

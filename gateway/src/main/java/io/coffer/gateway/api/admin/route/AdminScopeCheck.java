@@ -15,6 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -156,5 +158,26 @@ public final class AdminScopeCheck {
             }
         }
         return Page.of(items, following.next());
+    }
+
+    /** The ids of the accounts in a list of names with commas, in which {@code *} stands for all. An empty list means the caller's. */
+    public List<String> idsOrAll(AdminRequest request, String names) throws AdminException, RequestException {
+        Set<String> ids = new TreeSet<>();
+        for (String name : (names.isBlank() ? OWN_ACCOUNT : names).split(",", -1)) {
+            ids.add(
+                    name.strip().equals("*")
+                            ? "*"
+                            : account(request, name.strip()).id().value());
+        }
+        return List.copyOf(ids);
+    }
+
+    /** The names for the result of {@link #idsOrAll}. A deleted account keeps its id. */
+    public List<String> namesOrAll(AdminRequest request, List<String> ids) throws RequestException {
+        Map<AccountId, String> names =
+                names(request, ids.stream().filter(id -> !id.equals("*")).map(AccountId::new));
+        return ids.stream()
+                .map(id -> id.equals("*") ? id : names.getOrDefault(new AccountId(id), id))
+                .toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.event.sender;
 
+import io.coffer.gateway.core.outbound.Failures;
 import io.coffer.gateway.core.outbound.ForbiddenAddressException;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.outbound.OutboundGuard;
@@ -15,9 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +24,6 @@ import org.slf4j.LoggerFactory;
 public final class TargetConnections implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TargetConnections.class);
     private static final Duration IDLE = Duration.ofMinutes(5);
-    private static final int MAX_REASON_CHARS = 300;
 
     private final EventTargets targets;
     private final Outbound outbound;
@@ -63,7 +61,7 @@ public final class TargetConnections implements AutoCloseable {
         } catch (Exception e) {
             LOG.debug("target {} has failed", target.id().name(), e);
             drop(target, connection);
-            throw new IOException(reason(e), e);
+            throw new IOException(Failures.reason(e), e);
         }
     }
 
@@ -96,25 +94,6 @@ public final class TargetConnections implements AutoCloseable {
         } catch (UnknownHostException e) {
             LOG.debug("{} is unknown", host, e);
         }
-    }
-
-    /** The innermost message names the cause, and the outer ones only the library's step. */
-    private static String reason(Throwable failure) {
-        String reason = failure instanceof TimeoutException
-                ? "it has not answered in time"
-                : failure.getClass().getSimpleName();
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            String message = cause.getMessage();
-            if (message != null && !message.isBlank()) {
-                reason = switch (cause) {
-                    case UnknownHostException _ -> "unknown host " + message;
-                    case SSLException _ -> "TLS has failed: " + message;
-                    case ClassNotFoundException _ -> "the installation lacks the class " + message;
-                    default -> message;
-                };
-            }
-        }
-        return reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS)).replaceAll("[\\p{Cntrl}\\p{Cs}]", " ");
     }
 
     private void drop(EventTarget target, Connection connection) {

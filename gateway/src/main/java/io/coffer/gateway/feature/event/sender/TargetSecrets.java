@@ -1,9 +1,6 @@
 package io.coffer.gateway.feature.event.sender;
 
 import io.coffer.gateway.core.outbound.Trust;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Base64;
 
@@ -61,17 +58,7 @@ public record TargetSecrets(String url, String user, String password, String sig
     }
 
     Trust trust() {
-        if (ca.isEmpty()) {
-            return Trust.SYSTEM;
-        }
-        try {
-            if (!ca.contains("-----BEGIN CERTIFICATE-----")) {
-                throw new IOException("there is no BEGIN CERTIFICATE");
-            }
-            return Trust.ofPem(ca.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalArgumentException("the certificates to trust are not in PEM: " + e.getMessage(), e);
-        }
+        return Trust.ofGiven(ca);
     }
 
     @Override

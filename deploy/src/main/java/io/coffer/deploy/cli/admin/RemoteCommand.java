@@ -1,0 +1,144 @@
+package io.coffer.deploy.cli.admin;
+
+import io.coffer.common.unit.DataSize;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code coffer admin remote}. */
+@Command(
+        name = "remote",
+        description = "Other S3 stores, for replication, adoption and tiering.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
+final class RemoteCommand extends Noun {
+    /** The options of a remote's definition. */
+    static final class Definition {
+        @Option(
+                names = "--remote-key",
+                paramLabel = "ACCESS_KEY",
+                defaultValue = "",
+                description =
+                        "The access key at the remote. The secret key is read from the terminal or standard input.")
+        private String accessKey = "";
+
+        @Option(
+                names = "--remote-region",
+                paramLabel = "REGION",
+                defaultValue = "",
+                description = "Default: us-east-1.")
+        private String region = "";
+
+        @Option(
+                names = "--remote-ca",
+                paramLabel = "FILE",
+                defaultValue = "",
+                description = "The certificates to trust for the remote, in PEM.")
+        private String ca = "";
+
+        @Option(
+                names = "--virtual-hosts",
+                negatable = true,
+                description = "Name buckets in the host name, and not in the path.")
+        private @Nullable Boolean virtualHosts;
+
+        @Option(
+                names = "--for",
+                paramLabel = "ACCOUNTS",
+                defaultValue = "",
+                description =
+                        "The accounts that may replicate to it, separated by commas, or '*'. Default: the caller's.")
+        private String accounts = "";
+
+        @Option(
+                names = "--bandwidth",
+                paramLabel = "SIZE",
+                defaultValue = "",
+                description = "The most bytes a second for replication and adoption, such as 50MiB, or 0 for no limit.")
+        private String bandwidth = "";
+
+        /** The members of a request that sets a remote. The secret key is asked for if there is an access key. */
+        Map<String, Object> members(String endpoint, Noun command) throws AdminFailure {
+            Map<String, Object> members = given(
+                    "endpoint",
+                    endpoint,
+                    "accessKey",
+                    accessKey,
+                    "region",
+                    region,
+                    "ca",
+                    PemFile.read(ca),
+                    "accounts",
+                    accounts);
+            if (virtualHosts != null) {
+                members.put("virtualHosts", virtualHosts);
+            }
+            try {
+                if (!bandwidth.isEmpty()) {
+                    members.put(
+                            "bytesPerSecond",
+                            bandwidth.equals("0")
+                                    ? 0
+                                    : DataSize.parse(bandwidth.replaceFirst("/s$", ""))
+                                            .bytes());
+                }
+            } catch (IllegalArgumentException e) {
+                throw command.misuse(String.valueOf(e.getMessage()));
+            }
+            if (!endpoint.isEmpty() && accessKey.isEmpty()) {
+                throw command.misuse("an endpoint needs --remote-key");
+            }
+            if (!accessKey.isEmpty()) {
+                members.put("secretKey", new PasswordPrompt().read("Secret key of the remote"));
+            }
+            return members;
+        }
+    }
+
+    @Command(
+            name = "set",
+            description = "Add a remote, or change the given settings of one. New keys are tested first.",
+            mixinStandardHelpOptions = true)
+    int set(
+            @Parameters(index = "0", paramLabel = "NAME") String name,
+            @Parameters(
+                            index = "1",
+                            arity = "0..1",
+                            defaultValue = "",
+                            paramLabel = "ENDPOINT",
+                            description = "Such as https://s3.example.com.")
+                    String endpoint,
+            @Mixin Definition definition)
+            throws AdminFailure {
+        return send("PUT", definition.members(endpoint, this), "remotes", name);
+    }
+
+    @Command(name = "list", description = "List the remotes.", mixinStandardHelpOptions = true)
+    int list() throws AdminFailure {
+        return list("remotes", List.of("name", "endpoint", "region", "accessKey", "accounts", "bytesPerSecond"));
+    }
+
+    @Command(
+            name = "test",
+            description = "Fail unless the remote answers and knows its keys.",
+            mixinStandardHelpOptions = true)
+    int test(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
+        tell("POST", "remotes", name, "test");
+        if (!admin.printsJson()) {
+            admin.print("The remote answers and knows its keys.");
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "remove",
+            description = "Remove a remote. Changes that are to be replicated to it keep waiting.",
+            mixinStandardHelpOptions = true)
+    int remove(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
+        return tell("DELETE", "remotes", name);
+    }
+}

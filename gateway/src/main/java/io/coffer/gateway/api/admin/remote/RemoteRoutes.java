@@ -1,0 +1,169 @@
+package io.coffer.gateway.api.admin.remote;
+
+import static io.coffer.gateway.api.admin.route.Access.FULL;
+import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
+import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
+import static io.coffer.gateway.api.admin.route.Route.route;
+
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.text.SavedText;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.remote.Remote;
+import io.coffer.gateway.store.remote.RemoteClient;
+import io.coffer.gateway.store.remote.RemoteException;
+import io.coffer.gateway.store.remote.Remotes;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The routes for remotes. A remote may be in a private network and receives the data of buckets, so only FULL operators set one. */
+public final class RemoteRoutes {
+    private static final String ONE = "remotes/{remote}";
+    private static final long MIN_BYTES_PER_SECOND = 64 << 10;
+
+    private final Remotes remotes;
+    private final AdminScopeCheck reach;
+
+    record ListedRemote(
+            String name,
+            String endpoint,
+            String region,
+            String accessKey,
+
+            @Meaning("Whether buckets are named in the host name.")
+            boolean virtualHosts,
+
+            @Meaning("The names of the accounts that may replicate to it, or *.")
+            List<String> accounts,
+
+            @Meaning("The limit of replication and adoption; 0 for none.")
+            long bytesPerSecond) {}
+
+    private RemoteRoutes(AdminParts parts, AdminScopeCheck reach) {
+        this.remotes = parts.remotes();
+        this.reach = reach;
+    }
+
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
+        RemoteRoutes operations = new RemoteRoutes(parts, reach);
+        return List.of(
+                route("ListRemotes", "GET remotes", READ_ONLY, "Lists the other S3 stores that the cluster knows.")
+                        .lists(ListedRemote.class, operations::list),
+                route(
+                                "PutRemote",
+                                "PUT " + ONE,
+                                FULL,
+                                "Adds a remote, or changes the given members of one. 502 RemoteFailed if it refuses the keys.")
+                        .body(
+                                Field.text("endpoint", "Such as https://s3.example.com. A new remote needs it."),
+                                Field.name("accessKey", "A new remote needs it."),
+                                Field.text("secretKey", "A new remote, endpoint or access key needs it."),
+                                Field.name("region", "Default: us-east-1."),
+                                Field.flag(
+                                        "virtualHosts",
+                                        "Whether buckets are named in the host name. Default: in the path."),
+                                Field.text("ca", "The certificates to trust, in PEM. Default: the public authorities."),
+                                Field.name(
+                                        "accounts",
+                                        "The accounts that may replicate to it, separated by commas, or * for all. Default: the caller's."),
+                                Field.amount(
+                                        "bytesPerSecond",
+                                        "The limit of replication and adoption, at least 65536; 0, the default, for none."))
+                        .does(operations::put),
+                route(
+                                "DeleteRemote",
+                                "DELETE " + ONE,
+                                FULL,
+                                "Removes a remote. Changes that are to be replicated to it keep waiting.")
+                        .does(operations::remove),
+                route(
+                                "TestRemote",
+                                "POST " + ONE + "/test",
+                                OPERATIONS,
+                                "Checks the endpoint and the keys. 502 RemoteFailed with the cause.")
+                        .changingNothing()
+                        .does(request -> operations.test(operations.existing(request))));
+    }
+
+    private Page<ListedRemote> list(AdminRequest request) throws RequestException {
+        List<ListedRemote> listed = new ArrayList<>();
+        for (Remote remote : remotes.all()) {
+            listed.add(new ListedRemote(
+                    remote.name(),
+                    remote.endpoint(),
+                    remote.region(),
+                    remote.accessKey(),
+                    remote.virtualHosts(),
+                    reach.namesOrAll(request, remote.accounts()),
+                    remote.bytesPerSecond()));
+        }
+        return Page.all(listed);
+    }
+
+    private void put(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        String name = request.path("remote");
+        Remote before = remotes.all().stream()
+                .filter(remote -> remote.name().equals(name))
+                .findFirst()
+                .orElse(new Remote(name, "", "us-east-1", false, "", List.of(), 0, "", ""));
+        Remote given = new Remote(
+                name,
+                text(request, "endpoint", before.endpoint()).replaceFirst("/$", ""),
+                text(request, "region", before.region()),
+                request.has("virtualHosts") ? request.flag("virtualHosts") : before.virtualHosts(),
+                text(request, "ca", before.ca()),
+                request.has("accounts") || before.accounts().isEmpty()
+                        ? reach.idsOrAll(request, request.optional("accounts"))
+                        : before.accounts(),
+                request.amount("bytesPerSecond", before.bytesPerSecond()),
+                text(request, "accessKey", before.accessKey()),
+                before.sealed());
+        if (given.bytesPerSecond() > 0 && given.bytesPerSecond() < MIN_BYTES_PER_SECOND) {
+            throw AdminException.invalid(
+                    "the bandwidth must be at least " + MIN_BYTES_PER_SECOND + " bytes a second, or 0 for no limit");
+        }
+        Remote remote;
+        try {
+            given.check();
+            boolean keepsKeys = !request.has("secretKey")
+                    && given.endpoint().equals(before.endpoint())
+                    && given.accessKey().equals(before.accessKey());
+            remote = keepsKeys ? given : remotes.sealed(given, SavedText.strip(request.required("secretKey")));
+        } catch (IllegalArgumentException e) {
+            throw AdminException.invalid(String.valueOf(e.getMessage()));
+        }
+        request.note("endpoint", remote.endpoint());
+        if (!remote.connectsLike(before)) {
+            test(remote);
+        }
+        remotes.put(remote);
+    }
+
+    private static String text(AdminRequest request, String name, String before) throws AdminException {
+        return request.has(name) ? SavedText.strip(request.optional(name)) : before;
+    }
+
+    private void remove(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        remotes.remove(existing(request).name());
+    }
+
+    private void test(Remote remote) throws AdminException {
+        try (RemoteClient client = remotes.open(remote)) {
+            client.test();
+        } catch (RemoteException e) {
+            throw AdminException.remoteFailed(remote.name(), e);
+        }
+    }
+
+    private Remote existing(AdminRequest request) throws AdminException, RequestException {
+        String name = request.path("remote");
+        return remotes.find(name).orElseThrow(() -> AdminException.noSuchRemote(name));
+    }
+}

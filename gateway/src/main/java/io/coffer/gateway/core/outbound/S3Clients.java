@@ -1,0 +1,80 @@
+package io.coffer.gateway.core.outbound;
+
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
+import software.amazon.awssdk.http.apache5.ProxyConfiguration;
+import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+
+/** Sets the AWS SDK up for any S3 store. It uses no proxy, no profile file and no instance metadata. */
+public final class S3Clients {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
+    private static final int MAX_CONNECTIONS = 512;
+
+    private S3Clients() {}
+
+    /** A pool of connections to the addresses that the guard allows. A blocked write ends only when its virtual thread is interrupted. */
+    public static Apache5HttpClient.Builder connections(OutboundGuard guard, Trust trust) {
+        return Apache5HttpClient.builder()
+                .connectionTimeout(CONNECT_TIMEOUT)
+                .socketTimeout(READ_TIMEOUT)
+                .maxConnections(MAX_CONNECTIONS)
+                .tcpKeepAlive(true)
+                .expectContinueEnabled(false)
+                .useIdleConnectionReaper(false)
+                .tlsTrustManagersProvider(trust::managers)
+                .proxyConfiguration(ProxyConfiguration.builder()
+                        .useSystemPropertyValues(false)
+                        .useEnvironmentVariableValues(false)
+                        .build())
+                .dnsResolver(new SystemDefaultDnsResolver() {
+                    @Override
+                    public InetAddress[] resolve(String host) throws UnknownHostException {
+                        return allowed(guard, super.resolve(host));
+                    }
+                });
+    }
+
+    private static InetAddress[] allowed(OutboundGuard guard, InetAddress[] addresses) throws UnknownHostException {
+        try {
+            for (InetAddress address : addresses) {
+                guard.check(address);
+            }
+            return addresses;
+        } catch (ForbiddenAddressException e) {
+            UnknownHostException refused = new UnknownHostException();
+            refused.initCause(e);
+            throw refused;
+        }
+    }
+
+    /** A client that sends neither the newer checksums nor chunked signatures, which many stores lack. Closing it leaves the pool open. */
+    public static S3ClientBuilder builder(
+            SdkHttpClient connections, URI endpoint, String region, AwsCredentials credentials) {
+        return S3Client.builder()
+                .httpClient(connections)
+                .endpointOverride(endpoint)
+                .region(Region.of(region))
+                .dualstackEnabled(false)
+                .fipsEnabled(false)
+                .disableS3ExpressSessionAuth(true)
+                .credentialsProvider(StaticCredentialsProvider.create(credentials))
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
+                .overrideConfiguration(client ->
+                        client.defaultProfileFile(ProfileFile.aggregator().build()));
+    }
+}

@@ -1,0 +1,101 @@
+package io.coffer.gateway.store.remote;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.gateway.core.outbound.Trust;
+import io.coffer.gateway.core.outbound.WebClient;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Another S3 store, as it is stored. See {@code docs/internals/formats/remotes.md}.
+ *
+ * @param endpoint the scheme, the host and the port
+ * @param virtualHosts whether buckets are named in the host name, and not in the path
+ * @param ca the certificates to trust, in PEM; empty for those of the Java runtime
+ * @param accounts the ids of the accounts that may replicate their buckets to it, or {@link #EVERYONE}
+ * @param bytesPerSecond the limit of all replication to it and of all adoptions from it; 0 for none
+ * @param sealed the secret key, sealed with the cluster key, in Base64
+ */
+public record Remote(
+        String name,
+        String endpoint,
+        String region,
+        boolean virtualHosts,
+        String ca,
+        List<String> accounts,
+        long bytesPerSecond,
+        String accessKey,
+        String sealed) {
+    public static final String EVERYONE = "*";
+    public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
+
+    public Remote {
+        accounts = List.copyOf(accounts);
+    }
+
+    public boolean isOpenTo(AccountId account) {
+        return accounts.contains(account.value()) || accounts.contains(EVERYONE);
+    }
+
+    /** Whether the two differ at most in their accounts and their bandwidth. */
+    public boolean connectsLike(Remote other) {
+        return equals(new Remote(
+                name,
+                other.endpoint,
+                other.region,
+                other.virtualHosts,
+                other.ca,
+                accounts,
+                bytesPerSecond,
+                other.accessKey,
+                other.sealed));
+    }
+
+    Remote withSealed(String secret) {
+        return new Remote(name, endpoint, region, virtualHosts, ca, accounts, bytesPerSecond, accessKey, secret);
+    }
+
+    /** @throws IllegalArgumentException with the cause */
+    public void check() {
+        require(
+                NAME.matcher(name).matches(),
+                "the name must have 1 to 63 letters, digits and _.-, and begin with a letter or digit");
+        require(
+                region.matches("[A-Za-z0-9_-]{1,64}"),
+                "the region must have 1 to 64 letters, digits, hyphens and underscores");
+        require(
+                accessKey.matches("[!-~&&[^/,]]{1,128}"),
+                "the access key must have 1 to 128 visible ASCII characters, without / and ,");
+        URI uri = uri();
+        require(
+                uri.getRawPath().isEmpty() && uri.getRawQuery() == null && uri.getRawFragment() == null,
+                "the endpoint must not have a path; the bucket is named where the remote is used");
+        require(
+                ca.isEmpty() || uri.getScheme().equals("https"),
+                "certificates are given, but the endpoint does not begin with https://");
+        trust();
+    }
+
+    URI uri() {
+        String form = "the endpoint must be http://HOST[:PORT] or https://HOST[:PORT], without keys";
+        try {
+            URI uri = new URI(endpoint);
+            require(WebClient.canAsk(uri) && endpoint.startsWith("http"), form);
+            return uri;
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException(form);
+        }
+    }
+
+    Trust trust() {
+        return Trust.ofGiven(ca);
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.coffer.gateway.store.remote;
+
+import io.coffer.gateway.core.outbound.Failures;
+import java.io.IOException;
+import java.util.Objects;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+
+/** A call to a remote has failed. The message names the cause in one short line, and has no secret. */
+public final class RemoteException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private final int status;
+    private final String code;
+
+    /** A failure without an answer. */
+    public RemoteException(String message) {
+        super(Failures.line(message));
+        this.status = 0;
+        this.code = "";
+    }
+
+    public RemoteException(int status, String code, String message) {
+        super(Failures.line((code.isEmpty() ? "status " + status : code) + (message.isEmpty() ? "" : ": " + message)));
+        this.status = status;
+        this.code = code;
+    }
+
+    static RemoteException of(Exception failure) {
+        RemoteException translated;
+        if (failure instanceof AwsServiceException answer && answer.awsErrorDetails() != null) {
+            translated = new RemoteException(
+                    answer.statusCode(),
+                    Objects.requireNonNullElse(answer.awsErrorDetails().errorCode(), ""),
+                    Objects.requireNonNullElse(answer.awsErrorDetails().errorMessage(), ""));
+        } else {
+            translated = new RemoteException(Failures.reason(failure));
+        }
+        translated.initCause(failure);
+        return translated;
+    }
+
+    /** The HTTP status of the answer; 0 if there was none. */
+    public int status() {
+        return status;
+    }
+
+    /** The S3 error code of the answer; empty if there was none, as for HEAD. */
+    public String code() {
+        return code;
+    }
+}

@@ -1,0 +1,164 @@
+package io.coffer.gateway.store.remote;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.seal.Sealer;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.outbound.OutboundGuard;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Stores the remotes of the cluster, and keeps a client for each one in use. Thread-safe. */
+public final class Remotes implements AutoCloseable {
+    private static final int MAX_REMOTES = 100;
+    private static final int MAX_SECRET_CHARS = 256;
+
+    /** Other gateways use a changed definition after this time. */
+    private static final Duration CACHED_FOR = Duration.ofSeconds(2);
+
+    private final MetadataService metadata;
+    private final Sealer sealer;
+    private final OutboundGuard guard;
+    private final NamedValue<List<Remote>, RequestException> stored;
+    private final Map<String, RemoteClient> clients = new ConcurrentHashMap<>();
+    private volatile @Nullable Cached cached;
+
+    private record Cached(List<Remote> all, long readNanos) {}
+
+    public Remotes(MetadataService metadata, Sealer sealer, OutboundGuard guard) {
+        this.metadata = metadata;
+        this.sealer = sealer;
+        this.guard = guard;
+        stored = new NamedValue<>(metadata, ValueNames.REMOTES, List.of(), Remotes::decode, Remotes::encode);
+    }
+
+    /** All remotes as they are stored now, by name. */
+    public List<Remote> all() throws RequestException {
+        List<Remote> all = stored.read().value();
+        cached = new Cached(all, System.nanoTime());
+        return all;
+    }
+
+    public Optional<Remote> find(String name) throws RequestException {
+        Cached known = cached;
+        Optional<Remote> found = known == null || System.nanoTime() - known.readNanos() > CACHED_FOR.toNanos()
+                ? Optional.empty()
+                : named(known.all(), name);
+        return found.isPresent() ? found : named(all(), name);
+    }
+
+    private static Optional<Remote> named(List<Remote> remotes, String name) {
+        return remotes.stream().filter(remote -> remote.name().equals(name)).findFirst();
+    }
+
+    /**
+     * Checks a definition, and returns it with its sealed secret key.
+     *
+     * @throws IllegalArgumentException with the cause
+     */
+    public Remote sealed(Remote remote, String secretKey) {
+        remote.check();
+        if (secretKey.isEmpty() || secretKey.length() > MAX_SECRET_CHARS) {
+            throw new IllegalArgumentException("the secret key must have 1 to " + MAX_SECRET_CHARS + " characters");
+        }
+        ByteBuffer sealed = sealer.seal(sealedFor(remote), secretKey.getBytes(StandardCharsets.UTF_8));
+        return remote.withSealed(StandardCharsets.US_ASCII
+                .decode(Base64.getEncoder().encode(sealed))
+                .toString());
+    }
+
+    /** Adds or replaces a remote that {@link #sealed} has returned. */
+    public void put(Remote remote) throws RefusedException, RequestException {
+        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+            throw new RequestException(
+                    RequestError.UPGRADE_UNFINISHED, "Remotes wait for 'coffer admin upgrade finish'.");
+        }
+        stored.update(remotes -> {
+            List<Remote> next = Stream.concat(without(remotes, remote.name()).stream(), Stream.of(remote))
+                    .sorted(Comparator.comparing(Remote::name))
+                    .toList();
+            if (next.size() > MAX_REMOTES) {
+                throw new RefusedException(Refusal.INVALID_ARGUMENT, "there are already " + MAX_REMOTES + " remotes");
+            }
+            return next;
+        });
+        cached = null;
+    }
+
+    public void remove(String name) throws RefusedException, RequestException {
+        stored.update(remotes -> without(remotes, name));
+        cached = null;
+    }
+
+    private static List<Remote> without(List<Remote> remotes, String name) {
+        return remotes.stream().filter(remote -> !remote.name().equals(name)).toList();
+    }
+
+    /** The shared client of a remote, which the caller must not close. A new definition of the remote ends its calls. */
+    public RemoteClient client(String name) throws RequestException, RemoteException {
+        Remote remote = find(name).orElseThrow(() -> new RemoteException("there is no remote '" + name + "'"));
+        RemoteClient known = clients.get(name);
+        if (known != null && known.remote().equals(remote)) {
+            return known;
+        }
+        synchronized (clients) {
+            known = clients.get(name);
+            if (known != null && known.remote().equals(remote)) {
+                return known;
+            }
+            RemoteClient opened = open(remote);
+            clients.put(name, opened);
+            if (known != null) {
+                known.close();
+            }
+            return opened;
+        }
+    }
+
+    /** A new client, which the caller closes. The remote need not be stored. */
+    public RemoteClient open(Remote remote) throws RemoteException {
+        try {
+            byte[] secret = sealer.open(
+                    sealedFor(remote), ByteBuffer.wrap(Base64.getDecoder().decode(remote.sealed())));
+            return new RemoteClient(remote, new String(secret, StandardCharsets.UTF_8), guard);
+        } catch (GeneralSecurityException e) {
+            throw new RemoteException("the key of the remote '" + remote.name()
+                    + "' was sealed with another cluster key; set the remote again");
+        }
+    }
+
+    private static String sealedFor(Remote remote) {
+        return "remote:" + remote.name();
+    }
+
+    static List<Remote> decode(ByteBuffer bytes) {
+        return List.of(JsonMapper.shared()
+                .readValue(StandardCharsets.UTF_8.decode(bytes).toString(), Remote[].class));
+    }
+
+    static ByteBuffer encode(List<Remote> remotes) {
+        return ByteBuffer.wrap(JsonMapper.shared().writeValueAsBytes(remotes));
+    }
+
+    @Override
+    public void close() {
+        clients.values().forEach(RemoteClient::close);
+        clients.clear();
+    }
+}

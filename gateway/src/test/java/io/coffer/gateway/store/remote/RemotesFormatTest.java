@@ -1,0 +1,22 @@
+package io.coffer.gateway.store.remote;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class RemotesFormatTest {
+    private static final String STORED = """
+            [{"name":"dr","endpoint":"https://s3.example.com","region":"eu-1","virtualHosts":false,"ca":"",\
+            "accounts":["*"],"bytesPerSecond":1048576,"accessKey":"KEY","sealed":"AQID"}]""";
+    private static final List<Remote> REMOTES = List.of(
+            new Remote("dr", "https://s3.example.com", "eu-1", false, "", List.of("*"), 1 << 20, "KEY", "AQID"));
+
+    @Test
+    void remotesKeepTheirStoredForm() {
+        assertThat(StandardCharsets.UTF_8.decode(Remotes.encode(REMOTES)).toString())
+                .isEqualTo(STORED);
+        assertThat(Remotes.decode(StandardCharsets.UTF_8.encode(STORED))).isEqualTo(REMOTES);
+    }
+}
