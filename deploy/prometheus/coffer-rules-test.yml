@@ -151,6 +151,16 @@ tests:
           - {labels: '{alertname="CofferAuditRecordsLost"}', value: 1}
           - {labels: '{alertname="CofferEventsLost"}', value: 1}
 
+  - name: An inventory keeps failing
+    interval: 1m
+    input_series:
+      - {series: 'coffer_inventory_failing{job="coffer", instance="gw-1"}', values: 1x400}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing", alertname="CofferInventoryFailing"})
+        eval_time: 370m
+        exp_samples:
+          - {labels: '{alertname="CofferInventoryFailing"}', value: 1}
+
   # At minute 21, meta-1, data-1 and gw-1 restart, and meta-2 becomes the leader. Counters begin again at zero.
   - name: Nothing fires through restarts and a change of leader
     interval: 1m

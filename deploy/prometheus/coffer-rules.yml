@@ -148,6 +148,14 @@ groups:
           summary: 'A target of event notifications has missed changes.'
           runbook: docs/operate/alerts.md#coffereventslost
 
+      - alert: CofferInventoryFailing
+        expr: sum by (job) (coffer_inventory_failing) > 0
+        for: 6h
+        labels: {severity: warning}
+        annotations:
+          summary: 'The reports of an inventory have failed for six hours.'
+          runbook: docs/operate/alerts.md#cofferinventoryfailing
+
       - alert: CofferRequestsFailing
         expr: sum by (job) (rate(coffer_s3_requests_seconds_count{status="5xx"}[5m])) / sum by (job) (rate(coffer_s3_requests_seconds_count[5m])) > 0.01
         for: 10m

@@ -2,6 +2,7 @@ package io.coffer.gateway;
 
 import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.time.Ticker;
+import io.coffer.gateway.api.s3.operation.LifecycleDocument;
 import io.coffer.gateway.feature.accesslog.AccessLogs;
 import io.coffer.gateway.feature.acme.Acme;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
@@ -17,6 +18,7 @@ import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.health.HardwareInventory;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.inspect.Inspection;
+import io.coffer.gateway.feature.inventory.Inventories;
 import io.coffer.gateway.feature.quota.QuotaSurvey;
 import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.feature.rate.RateLimits;
@@ -33,6 +35,7 @@ import java.time.InstantSource;
 final class FeatureLayer {
     final KeyRewraps rewraps;
     final AccessLogs accessLogs;
+    final Inventories inventories;
     final Domains domains;
     final Acme acme;
     final Inspection inspection;
@@ -74,6 +77,19 @@ final class FeatureLayer {
                 store.objects,
                 access.encryption,
                 access.profiles,
+                clock,
+                parts.random()));
+        inventories = new Inventories(new Inventories.Parts(
+                metadata,
+                store.maps,
+                store.documents,
+                store.bucketService,
+                store.objects,
+                access.facts,
+                access.authorizer,
+                access.encryption,
+                access.profiles,
+                bucket -> LifecycleDocument.find(store.documents, bucket),
                 clock,
                 parts.random()));
         domains = new Domains(metadata, parts.sealer().sealer(), access.hosts, clock);

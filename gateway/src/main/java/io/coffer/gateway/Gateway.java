@@ -41,6 +41,7 @@ import io.coffer.gateway.feature.domain.DomainWatch;
 import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.history.Sample;
 import io.coffer.gateway.feature.inspect.Inspection;
+import io.coffer.gateway.feature.inventory.Inventories;
 import io.coffer.gateway.feature.usage.UsageRetention;
 import io.coffer.gateway.store.extent.RepairRequests;
 import io.coffer.gateway.store.extent.StandInRounds;
@@ -147,6 +148,7 @@ public final class Gateway implements Measured {
                         store.rootKeys,
                         access.shares,
                         features.accessLogs,
+                        features.inventories,
                         features.acme,
                         features.rateShares,
                         features.cache,
@@ -265,6 +267,7 @@ public final class Gateway implements Measured {
             jobs.add(features.rewraps.job(self));
         }
         AutoCloseable logs = features.accessLogs.start(scheduler, home, share);
+        AutoCloseable inventories = features.inventories.start(scheduler, self, share);
         Scheduler.Running coding = StandInRounds.start(scheduler, share, store.metadata, store.maps, store.coder);
         AutoCloseable metering = startMetering(scheduler, Node.Role.GATEWAY);
         AutoCloseable events = features.events.start(scheduler, self, share);
@@ -272,6 +275,7 @@ public final class Gateway implements Measured {
         return () -> {
             try (logs) {
                 events.close();
+                inventories.close();
                 coding.close();
                 store.rewriting.shutdownNow();
                 others.close();
@@ -296,6 +300,10 @@ public final class Gateway implements Measured {
     /** Answers the questions of other nodes about this one's audit log, requests and rate limits. */
     public Relay.Responder responder() {
         return features.inspection.peers();
+    }
+
+    public Inventories inventories() {
+        return features.inventories;
     }
 
     public AccessLogs accessLogs() {

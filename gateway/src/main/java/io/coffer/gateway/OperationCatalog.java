@@ -22,6 +22,7 @@ import io.coffer.gateway.api.s3.operation.bucket.GetBucketPolicy;
 import io.coffer.gateway.api.s3.operation.bucket.GetBucketPolicyStatus;
 import io.coffer.gateway.api.s3.operation.bucket.GetBucketVersioning;
 import io.coffer.gateway.api.s3.operation.bucket.HeadBucket;
+import io.coffer.gateway.api.s3.operation.bucket.InventoryOperations;
 import io.coffer.gateway.api.s3.operation.bucket.ListObjectVersions;
 import io.coffer.gateway.api.s3.operation.bucket.ListObjects;
 import io.coffer.gateway.api.s3.operation.bucket.ListObjectsV2;
@@ -62,6 +63,7 @@ import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.feature.accesslog.LogConfigurations;
 import io.coffer.gateway.feature.event.Notifications;
 import io.coffer.gateway.feature.event.Watches;
+import io.coffer.gateway.feature.inventory.Inventories;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
@@ -102,6 +104,7 @@ public final class OperationCatalog {
             NewBuckets newBuckets,
             Protections protections,
             ObjectEncryption encryption,
+            Inventories inventories,
             LogConfigurations logs,
             Notifications notifications,
             Watches watches,
@@ -210,6 +213,7 @@ public final class OperationCatalog {
             extend(tags, "Amazon's [S3 Control](dialects.md#other-apis), for the tags of buckets");
         }
 
+        InventoryOperations.all(buckets, parts.inventories()).forEach(row -> offer(row.operation(), row.limits()));
         BucketConfigurations.Parts configured = new BucketConfigurations.Parts(
                 parts.documents(),
                 parts.buckets(),
@@ -265,7 +269,6 @@ public final class OperationCatalog {
                 "PutBucketAbac",
                 "PutBucketAnalyticsConfiguration",
                 "PutBucketIntelligentTieringConfiguration",
-                "PutBucketInventoryConfiguration",
                 "PutBucketMetricsConfiguration",
                 "PutBucketReplication");
         refuse(all, "objects are encrypted as they were written", "UpdateObjectEncryption");

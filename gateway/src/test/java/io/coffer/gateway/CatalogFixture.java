@@ -20,6 +20,7 @@ public final class CatalogFixture {
             null,
             null,
             null,
+            null,
             null));
 
     private CatalogFixture() {}

@@ -101,6 +101,7 @@ class PrivilegeMatrixTest {
             PutBucketEncryption                         s3:PutEncryptionConfiguration -
             PutBucketLifecycleConfiguration             s3:PutLifecycleConfiguration -
             PutBucketLogging                            s3:PutBucketLogging -
+            PutBucketInventoryConfiguration             s3:PutInventoryConfiguration -
             PutBucketNotificationConfiguration          s3:PutBucketNotification -
             PutBucketOwnershipControls                  s3:PutBucketOwnershipControls -
             PutBucketPolicy                             s3:PutBucketPolicy -

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,7 @@ final class GroupMembers implements Closeable {
             Executors.newSingleThreadScheduledExecutor(new NamedThreads("deadlines"));
 
     /** A group and what gathers its commands. */
-    record Member(ConsensusGroup group, CommandBatcher batcher) {}
+    record Member(ConsensusGroup group, CommandBatcher batcher, LongAdder snapshotPages) {}
 
     GroupMembers(Function<ConsensusGroup, CommandBatcher> batchers) {
         this.batchers = batchers;
@@ -44,7 +45,7 @@ final class GroupMembers implements Closeable {
         if (known != null && known.group() == group) {
             return;
         }
-        Member replaced = members.put(group.id(), new Member(group, batchers.apply(group)));
+        Member replaced = members.put(group.id(), new Member(group, batchers.apply(group), new LongAdder()));
         if (replaced != null) {
             replaced.batcher().close();
         }

@@ -15,6 +15,10 @@ final class GroupMetrics {
         long applied = group.appliedIndex();
         MetricSet now = all.labelled("group", Integer.toString(group.id().value()));
         now.include(member.batcher());
+        now.counter(
+                "coffer.metadata.snapshot.pages",
+                "Pages of snapshots read here for inventories",
+                member.snapshotPages()::sum);
         now.gauge("coffer.metadata.leads", "1 on the server that leads the group, else 0", () -> group.leads() ? 1 : 0);
         now.gauge(
                 "coffer.metadata.leader.known",

@@ -6,8 +6,10 @@ import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.object.SnapshotQuery;
 import io.coffer.common.trace.Work;
 import io.coffer.metaserver.consensus.ConsensusGroup;
 import io.coffer.metaserver.rules.CommandBounds;
@@ -67,7 +69,8 @@ final class LocalMetadataClient implements MetadataClient {
             return absent(group);
         }
         ConsensusGroup asked = member.group();
-        CompletableFuture<Void> readable = asked.readable();
+        CompletableFuture<Void> readable =
+                query instanceof SnapshotQuery<?> held ? readable(member, held) : asked.readable();
         if (readable.isDone() && !readable.isCompletedExceptionally()) {
             Optional<CompletableFuture<R>> known = fromMemory(asked, query);
             if (known.isPresent()) {
@@ -85,6 +88,24 @@ final class LocalMetadataClient implements MetadataClient {
             }
         });
         return reply;
+    }
+
+    /** Only taking a snapshot involves the leader. A snapshot keeps overwritten rows on the disk, so a full disk ends its use. */
+    private CompletableFuture<Void> readable(GroupMembers.Member member, SnapshotQuery<?> query) {
+        ConsensusGroup group = member.group();
+        if (!(query instanceof SnapshotQuery.ReleaseSnapshot) && space.isTight()) {
+            return CompletableFuture.failedFuture(
+                    new RefusedException(Refusal.NO_SPACE, "the disk of the metadata is nearly full"));
+        }
+        if (query instanceof SnapshotQuery.ReadSnapshot) {
+            member.snapshotPages().increment();
+        }
+        if (!(query instanceof SnapshotQuery.TakeSnapshot)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return query.snapshot().follower() != null && group.leads()
+                ? CompletableFuture.failedFuture(new RefusedException(Refusal.STALE_EPOCH, "this member is the leader"))
+                : group.readable();
     }
 
     private static <R extends Reply> Optional<CompletableFuture<R>> fromMemory(ConsensusGroup group, Query<R> query) {
@@ -117,7 +138,7 @@ final class LocalMetadataClient implements MetadataClient {
     private static <R extends Reply> void answer(
             ConsensusGroup group, Query<R> query, Work work, @Nullable Throwable failure, CompletableFuture<R> reply) {
         if (failure != null) {
-            reply.completeExceptionally(unavailable(failure));
+            reply.completeExceptionally(failure instanceof RefusedException ? failure : unavailable(failure));
             return;
         }
         try (Work.Scope scope = work.enter()) {

@@ -6,6 +6,7 @@ import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.object.SnapshotQuery;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -30,7 +31,7 @@ final class ShortcutMetadataClient implements MetadataClient {
 
     @Override
     public <R extends Reply> CompletableFuture<R> query(GroupId group, Query<R> query) {
-        return of(group).query(group, query);
+        return (SnapshotQuery.followerOf(query) == null ? of(group) : remote).query(group, query);
     }
 
     @Override

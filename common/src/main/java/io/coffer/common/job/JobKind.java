@@ -40,6 +40,7 @@ public enum JobKind {
     HARDWARE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Reads the drives and sensors of a dataserver's host."),
     HISTORY(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the requests and the capacity of each minute."),
     IDENTITY_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Follows changes to keys, users and policies."),
+    INVENTORY(Ownership.SHARE, Pause.ALLOWED, "", "Writes the inventory reports of buckets."),
     JOB_LATENESS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Measures the lateness of the jobs of a process."),
     JOB_REPORTS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the status of the jobs of a process."),
     KEY_USAGE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the last use of access keys."),

@@ -95,15 +95,7 @@ class BucketConfigurationReadIT {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "replication",
-                "abac",
-                "analytics&id=x",
-                "inventory&id=x",
-                "metrics&id=x",
-                "intelligent-tiering&id=x"
-            })
+    @ValueSource(strings = {"replication", "abac", "analytics&id=x", "metrics&id=x", "intelligent-tiering&id=x"})
     void settingThemIsNotOffered(String query) {
         assertRefused(
                 501,

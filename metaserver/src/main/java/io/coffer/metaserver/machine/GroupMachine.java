@@ -313,6 +313,7 @@ public final class GroupMachine implements AutoCloseable {
     /** Makes everything applied durable, and ends. */
     @Override
     public void close() {
+        queries.closing();
         store.close();
     }
 }

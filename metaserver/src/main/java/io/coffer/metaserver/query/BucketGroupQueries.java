@@ -8,6 +8,7 @@ import io.coffer.common.metadata.bucket.GetUsage;
 import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.encryption.FindSeals;
 import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.SnapshotQuery;
 import io.coffer.common.metadata.quota.GetAllowances;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.rewrite.FindRuns;
@@ -15,6 +16,7 @@ import io.coffer.common.metadata.rewrite.ListRevisits;
 import io.coffer.common.metadata.standin.ListStandIns;
 import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.common.metadata.usage.ListPartitionSizes;
+import io.coffer.common.time.Ticker;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.BucketQueries;
 import io.coffer.metaserver.state.change.ChangeQueries;
@@ -37,9 +39,10 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Answers the queries of a bucket group. Stateless. */
+/** Answers the queries of a bucket group. Thread-safe. */
 public final class BucketGroupQueries implements GroupQueries {
     private final long steppedOver;
+    private final HeldSnapshots snapshots = new HeldSnapshots(Ticker.SYSTEM);
 
     public BucketGroupQueries() {
         this(StateLimits.STEPPED_OVER);
@@ -52,9 +55,28 @@ public final class BucketGroupQueries implements GroupQueries {
 
     @Override
     public Reply answer(GroupStore store, Query<?> query) throws RefusedException {
+        if (query instanceof SnapshotQuery<?> held) {
+            long id = held.snapshot().id();
+            return switch (held) {
+                case SnapshotQuery.TakeSnapshot _ -> snapshots.take(store, id);
+                case SnapshotQuery.ReadSnapshot q ->
+                    snapshots.read(id, snapshot -> answer(store, snapshot, q.listing()));
+                case SnapshotQuery.ReleaseSnapshot _ -> snapshots.release(id);
+            };
+        }
         try (Snapshot snapshot = store.snapshot()) {
             return answer(store, snapshot, query);
         }
+    }
+
+    @Override
+    public void committed() {
+        snapshots.releaseAbandoned();
+    }
+
+    @Override
+    public void closing() {
+        snapshots.releaseAll();
     }
 
     @Override

@@ -28,4 +28,7 @@ public interface GroupQueries {
 
     /** The applier has committed. */
     default void committed() {}
+
+    /** The store is about to close, and no query runs. */
+    default void closing() {}
 }

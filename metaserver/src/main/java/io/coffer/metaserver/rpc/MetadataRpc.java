@@ -12,6 +12,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.cluster.Heartbeat;
 import io.coffer.common.metadata.cluster.TimeReply;
+import io.coffer.common.metadata.object.SnapshotQuery;
 import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.common.metadata.wire.RpcCodec;
 import io.coffer.common.trace.Span;
@@ -41,7 +42,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Serves this process's metadata groups over the network. Only leaders answer reads, so that callers learn the leader. */
+/** Serves this process's metadata groups over the network. Only leaders answer reads that name no follower, so that callers learn the leader. */
 public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements Closeable {
     private final MetadataClient local;
     private final Function<GroupId, Optional<ConsensusGroup>> groups;
@@ -101,7 +102,9 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
     CompletableFuture<? extends Reply> query(QueryRequest message) {
         GroupId group = new GroupId(message.getGroup());
         Query<?> query = MetadataCodec.decode(message.getQuery());
-        return whereLed(group, () -> local.query(group, query));
+        return SnapshotQuery.followerOf(query) == null
+                ? whereLed(group, () -> local.query(group, query))
+                : local.query(group, query);
     }
 
     /**

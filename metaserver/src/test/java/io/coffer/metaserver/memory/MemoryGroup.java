@@ -83,6 +83,7 @@ final class MemoryGroup implements AutoCloseable {
 
     @Override
     public void close() {
+        queries.closing();
         store.close();
     }
 }

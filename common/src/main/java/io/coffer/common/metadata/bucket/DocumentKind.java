@@ -13,6 +13,7 @@ public enum DocumentKind {
     WEBSITE,
     LOGGING,
     DELIVERY,
+    INVENTORY,
     /** The consumers of the change log, which the partitions must know too. */
     SUBSCRIPTIONS;
 
@@ -27,6 +28,7 @@ public enum DocumentKind {
             case WEBSITE -> ValueMessages.DocumentKind.WEBSITE;
             case LOGGING -> ValueMessages.DocumentKind.LOGGING;
             case DELIVERY -> ValueMessages.DocumentKind.DELIVERY;
+            case INVENTORY -> ValueMessages.DocumentKind.INVENTORY;
             case SUBSCRIPTIONS -> ValueMessages.DocumentKind.SUBSCRIPTIONS;
         };
     }
@@ -42,6 +44,7 @@ public enum DocumentKind {
             case WEBSITE -> DocumentKind.WEBSITE;
             case LOGGING -> DocumentKind.LOGGING;
             case DELIVERY -> DocumentKind.DELIVERY;
+            case INVENTORY -> DocumentKind.INVENTORY;
             case SUBSCRIPTIONS -> DocumentKind.SUBSCRIPTIONS;
             case NO_DOCUMENT, UNRECOGNIZED -> throw new IllegalArgumentException("unknown kind of document");
         };

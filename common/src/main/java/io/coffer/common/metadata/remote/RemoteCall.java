@@ -1,6 +1,7 @@
 package io.coffer.common.metadata.remote;
 
 import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.MetadataUnavailableException.Reason;
 import io.coffer.common.metadata.Refusal;
@@ -33,6 +34,10 @@ final class RemoteCall<R extends Reply> {
     private final ScheduledExecutorService timer;
     private final Ticker ticker;
     private final GroupId group;
+
+    /** The only server that may answer; null if that is the leader. */
+    private final @Nullable NodeId follower;
+
     private final String what;
     private final Send send;
     private final CompletableFuture<R> result;
@@ -57,6 +62,7 @@ final class RemoteCall<R extends Reply> {
             ScheduledExecutorService timer,
             Ticker ticker,
             GroupId group,
+            @Nullable NodeId follower,
             String what,
             Send send,
             CompletableFuture<R> result,
@@ -65,6 +71,7 @@ final class RemoteCall<R extends Reply> {
         this.timer = timer;
         this.ticker = ticker;
         this.group = group;
+        this.follower = follower;
         this.what = what;
         this.send = send;
         this.result = result;
@@ -94,6 +101,12 @@ final class RemoteCall<R extends Reply> {
     }
 
     private @Nullable Endpoint choose() {
+        if (follower != null) {
+            return endpoints
+                    .of(follower)
+                    .filter(only -> only.isUsable() && asked.add(only))
+                    .orElse(null);
+        }
         Endpoint leader = endpoints.leader(group);
         if (leader != null && leader.isUsable() && asked.add(leader)) {
             return leader;
@@ -156,7 +169,9 @@ final class RemoteCall<R extends Reply> {
 
         @SuppressWarnings("unchecked") // a command's or query's type parameter is the type of its reply
         private void settled(Answer received) {
-            endpoints.leads(target, group);
+            if (follower == null) {
+                endpoints.leads(target, group);
+            }
             try {
                 result.complete((R) MetadataCodec.decode(received.getOutcome()));
             } catch (RefusedException e) {

@@ -19,6 +19,7 @@ import io.coffer.common.metadata.cluster.ClusterMapReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.Heartbeat;
 import io.coffer.common.metadata.cluster.TimeReply;
+import io.coffer.common.metadata.object.SnapshotQuery;
 import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.common.metadata.wire.RpcCodec;
 import io.coffer.common.time.Ticker;
@@ -111,6 +112,7 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
                 .build();
         return call(
                 group,
+                null,
                 message,
                 (connection, timeout, answer) ->
                         connection.exchange().send(Call.newBuilder().setSubmit(message), timeout, answer),
@@ -150,6 +152,7 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
                 .build();
         return call(
                 group,
+                SnapshotQuery.followerOf(query),
                 message,
                 (connection, timeout, answer) ->
                         connection.exchange().send(Call.newBuilder().setQuery(message), timeout, answer),
@@ -166,6 +169,7 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
         HeartbeatRequest message = RpcCodec.encode(heartbeat);
         return call(
                 GroupId.SYSTEM,
+                null,
                 message,
                 (connection, timeout, answer) -> connection
                         .stub()
@@ -175,7 +179,7 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
     }
 
     private <R extends Reply> CompletableFuture<R> call(
-            GroupId group, MessageLite message, RemoteCall.Send send, String what) {
+            GroupId group, @Nullable NodeId follower, MessageLite message, RemoteCall.Send send, String what) {
         String why = dismissed;
         if (why != null) {
             return CompletableFuture.failedFuture(new RefusedException(Refusal.NODE_REMOVED, why));
@@ -197,7 +201,7 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
                     MetadataUnavailableException.overloaded("too many metadata calls are in flight"));
             return result;
         }
-        new RemoteCall<>(endpoints, timer, ticker, group, what, send, result, settings.deadline()).start();
+        new RemoteCall<>(endpoints, timer, ticker, group, follower, what, send, result, settings.deadline()).start();
         return result;
     }
 

@@ -63,6 +63,7 @@ import io.coffer.common.metadata.object.ObjectsPage;
 import io.coffer.common.metadata.object.PurgedReply;
 import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.RunsReply;
+import io.coffer.common.metadata.object.SnapshotQuery;
 import io.coffer.common.metadata.object.VersionsPage;
 import io.coffer.common.metadata.quota.AllowancesReply;
 import io.coffer.common.metadata.quota.GetAllowances;
@@ -254,6 +255,10 @@ public final class MetadataCodec {
             case READ_RUNS -> ObjectQuery.ReadRuns.fromMessage(m.getReadRuns());
             case LIST_OBJECTS -> ObjectQuery.ListObjects.fromMessage(m.getListObjects());
             case LIST_VERSIONS -> ObjectQuery.ListVersions.fromMessage(m.getListVersions());
+            case TAKE_SNAPSHOT -> new SnapshotQuery.TakeSnapshot(SnapshotQuery.Name.fromMessage(m.getTakeSnapshot()));
+            case READ_SNAPSHOT -> SnapshotQuery.ReadSnapshot.fromMessage(m.getReadSnapshot());
+            case RELEASE_SNAPSHOT ->
+                new SnapshotQuery.ReleaseSnapshot(SnapshotQuery.Name.fromMessage(m.getReleaseSnapshot()));
             case LIST_UPLOADS -> UploadQuery.ListUploads.fromMessage(m.getListUploads());
             case GET_UPLOAD -> UploadQuery.GetUpload.fromMessage(m.getGetUpload());
             case LIST_PARTS -> UploadQuery.ListParts.fromMessage(m.getListParts());

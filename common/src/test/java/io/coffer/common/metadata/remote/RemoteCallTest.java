@@ -69,6 +69,7 @@ final class RemoteCallTest {
                         timer,
                         time,
                         GROUP,
+                        null,
                         "a command",
                         (connection, timeoutNanos, answer) -> {
                             answer.onNext(left.remove());

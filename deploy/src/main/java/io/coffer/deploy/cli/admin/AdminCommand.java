@@ -65,6 +65,7 @@ public final class AdminCommand implements Callable<Integer> {
             CertificateCommand.class,
             DomainCommand.class,
             EventCommand.class,
+            InventoryCommand.class,
             RemoteCommand.class,
             ListingCommands.Regions.class,
             NodeCommand.Nodes.class,

@@ -167,6 +167,8 @@ final class RequestFacts implements PolicyFacts {
             case S3_RESOURCE_ACCOUNT, AWS_RESOURCE_ACCOUNT ->
                 Objects.toString(bucket == null ? principal().account() : bucket.owner(), null);
             case S3_LOCATION_CONSTRAINT -> locationConstraint();
+            case S3_INVENTORY_FIELDS ->
+                question.inventoryFields().stream().findFirst().orElse(null);
             case S3_CREATION_OPERATION -> createsObject();
             case AWS_SOURCE_IP -> GivenFacts.sourceIp(request.peer().address().getAddress());
             case S3_TLS_VERSION -> request.peer().tls();
@@ -185,6 +187,9 @@ final class RequestFacts implements PolicyFacts {
     public List<String> values(ConditionKey key) throws RequestException {
         if (key.name() == ConditionKey.Name.S3_REQUEST_OBJECT_TAG_KEYS) {
             return List.copyOf(requestTags().keySet());
+        }
+        if (key.name() == ConditionKey.Name.S3_INVENTORY_FIELDS) {
+            return question.inventoryFields();
         }
         if (key.name() == ConditionKey.Name.S3_ENCRYPTION_KEY) {
             return encryption.keyNames();

@@ -64,7 +64,11 @@ public final class ObjectEncryption {
 
     /** Of an object that the store itself writes for the bucket's owner, such as an access log. */
     public WriteEncryption ofOwnWrite(Bucket bucket) throws RequestException {
-        BucketEncryption set = of(bucket).orElse(null);
+        return ofOwnWrite(bucket, of(bucket).orElse(null));
+    }
+
+    /** The same with a setting that takes the place of the bucket's. */
+    public WriteEncryption ofOwnWrite(Bucket bucket, @Nullable BucketEncryption set) throws RequestException {
         if (set == null || set.method() == null) {
             return new WriteEncryption(null, null, null, keys, random);
         }

@@ -3,6 +3,7 @@ package io.coffer.gateway.access.request;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.gateway.core.sender.Identity;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param versionId the affected version as the client wrote it; null for the current one
  * @param change the change that the request's body asks for, or null
  * @param created the location of the bucket that the request creates, or null
+ * @param inventoryFields the optional fields of the inventory that the request configures
  */
 public record AccessQuestion(
         Request request,
@@ -24,12 +26,25 @@ public record AccessQuestion(
         @Nullable Bucket bucket,
         @Nullable String versionId,
         @Nullable VersionChange change,
-        @Nullable NewBucket created) {
+        @Nullable NewBucket created,
+        List<String> inventoryFields) {
     /** @param constraint the LocationConstraint as the client wrote it; empty for none */
     public record NewBucket(String constraint, String region) {}
 
     public AccessQuestion {
         actions = Set.copyOf(actions);
+    }
+
+    /** Describes a request that configures no inventory. */
+    public AccessQuestion(
+            Request request,
+            Set<String> actions,
+            Target resource,
+            @Nullable Bucket bucket,
+            @Nullable String versionId,
+            @Nullable VersionChange change,
+            @Nullable NewBucket created) {
+        this(request, actions, resource, bucket, versionId, change, created, List.of());
     }
 
     /** Describes a request that creates no bucket. */

@@ -12,7 +12,10 @@ import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.payload.ObjectBody;
 import io.coffer.gateway.store.payload.PayloadCheck;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +26,11 @@ import org.jspecify.annotations.Nullable;
  * or a permission. Used by the request's thread.
  */
 public final class Request {
+    /** The names of the headers and parameters that describe the sender or the signature. */
+    private static final Pattern OF_SENDER = Pattern.compile(
+            "(?i)authorization|host|date|user-agent|referer|awsaccesskeyid|signature|expires"
+                    + "|x-amz-(algorithm|content-sha256|credential|date|expires|security-token|signature|signedheaders)");
+
     private final String method;
     private final Address address;
     private final QueryParameters query;
@@ -209,6 +217,32 @@ public final class Request {
                                 switches),
                         decision,
                         body);
+    }
+
+    /**
+     * Returns the request that the sender would make for something that the store will do in the sender's name, for an access decision. Only
+     * what describes the sender and the signature is kept, so that a client cannot meet a policy's conditions with additions that have no effect.
+     */
+    public Request standingFor(List<QueryParameters.Parameter> parameters, Headers added) {
+        List<QueryParameters.Parameter> all = new ArrayList<>(parameters);
+        query.list().stream()
+                .filter(parameter -> OF_SENDER.matcher(parameter.name()).matches())
+                .forEach(all::add);
+        Headers given = new Headers.Builder()
+                .addAll(headers.without(name -> !OF_SENDER.matcher(name).matches()))
+                .addAll(added)
+                .build();
+        Sender known = sender();
+        Sender same = new Sender(
+                known.requestId(),
+                known.identity(),
+                known.payload(),
+                known.peer(),
+                known.nowMillis(),
+                new WriteRequest(given),
+                known.notes(),
+                known.switches());
+        return new Request(method, address, new QueryParameters(all), given, same, decision, null);
     }
 
     /** Adds the access decision, and the bucket as that decision saw it. */

@@ -7,6 +7,7 @@ import io.coffer.gateway.api.admin.host.HostRoutes;
 import io.coffer.gateway.api.admin.identity.IdentityRoutes;
 import io.coffer.gateway.api.admin.inspect.InspectionRoutes;
 import io.coffer.gateway.api.admin.inspect.SupportRoutes;
+import io.coffer.gateway.api.admin.inventory.InventoryRoutes;
 import io.coffer.gateway.api.admin.monitoring.MonitoringRoutes;
 import io.coffer.gateway.api.admin.price.PriceRoutes;
 import io.coffer.gateway.api.admin.profile.ProfileRoutes;
@@ -41,6 +42,7 @@ final class AdminRoutes {
         routes.addAll(RateLimitRoutes.of(parts, reach));
         routes.addAll(QuotaRoutes.of(parts, reach));
         routes.addAll(UsageRoutes.of(parts, reach));
+        routes.addAll(InventoryRoutes.of(parts, reach));
         routes.addAll(HostRoutes.of(parts));
         routes.addAll(EventRoutes.of(parts, reach));
         routes.addAll(RemoteRoutes.of(parts, reach));

@@ -44,6 +44,7 @@ public enum RequestError {
             "The conditional request cannot succeed due to a conflicting operation against this resource."),
     ENTITY_TOO_LARGE("EntityTooLarge", 400, "Your proposed upload exceeds the maximum allowed size"),
     ENTITY_TOO_SMALL("EntityTooSmall", 400, "Your proposed upload is smaller than the minimum allowed size"),
+    ID_MISMATCH("IdMismatch", 400, "Document ID does not match the specified configuration ID."),
     IDEMPOTENCY_PARAMETER_MISMATCH(
             "IdempotencyParameterMismatch",
             400,
@@ -81,6 +82,8 @@ public enum RequestError {
     INVALID_BUCKET_STATE("InvalidBucketState", 409, "The request is not valid with the current state of the bucket."),
     INVALID_CHUNK_SIZE(
             "InvalidChunkSizeError", 403, "Only the last chunk is allowed to have a size less than 8192 bytes"),
+    INVALID_CONFIGURATION_ID("InvalidConfigurationId", 400, "The specified configuration id is invalid."),
+    INVALID_DESTINATION_BUCKET("InvalidS3DestinationBucket", 400, "Invalid bucket ARN."),
     INVALID_DIGEST("InvalidDigest", 400, "The Content-MD5 you specified was invalid."),
     INVALID_ENCRYPTION_ALGORITHM(
             "InvalidEncryptionAlgorithmError",
@@ -191,6 +194,7 @@ public enum RequestError {
     QUOTA_EXCEEDED("QuotaExceeded", 403, "The request would exceed a quota."),
     SLOW_DOWN("SlowDown", 503, "Please reduce your request rate."),
     TOO_MANY_BUCKETS("TooManyBuckets", 400, "You have attempted to create more buckets than allowed"),
+    TOO_MANY_CONFIGURATIONS("TooManyConfigurations", 400, "The bucket has as many configurations as it may have."),
     TOO_MANY_PARTS(
             "TooManyParts",
             400,

@@ -5,6 +5,7 @@ import io.coffer.common.metadata.bucket.AccessControlList.Grantee;
 import io.coffer.common.metadata.bucket.AccessControlList.Permission;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.auth.ResourceFacts;
+import io.coffer.gateway.access.auth.ServiceWrite;
 import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.AccessQuestion;
@@ -14,17 +15,12 @@ import io.coffer.gateway.core.acl.NamedGrant;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.Keys;
-import io.coffer.gateway.core.policy.Evaluator;
-import io.coffer.gateway.core.policy.Principal;
-import io.coffer.gateway.core.policy.Resource;
-import io.coffer.gateway.core.policy.Rights;
 import io.coffer.gateway.core.policy.Verdict;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.core.xml.AccessControlPolicy;
 import io.coffer.gateway.core.xml.BucketLoggingStatus;
 import io.coffer.gateway.store.metadata.MetadataService;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * Amazon's two ways. Thread-safe.
  */
 final class LogTargets {
-    private static final Principal SERVICE = new Principal.Service("logging.s3.amazonaws.com");
+    private static final String SERVICE = "logging.s3.amazonaws.com";
     private static final String PUT = "s3:PutObject";
     private static final String MISSING = "The target bucket for logging does not exist";
 
@@ -158,16 +154,8 @@ final class LogTargets {
 
     /** Whether the target's policy or grants allow the logging service to write the key. Refuses if its policy denies that. */
     private boolean invites(Bucket target, LogRoute route, String key, long nowMillis) throws RequestException {
-        Map<String, List<String>> given = Map.of(
-                "aws:SourceArn", List.of("arn:aws:s3:::" + route.source()),
-                "aws:SourceAccount", List.of(route.owner().value()),
-                "aws:SecureTransport", List.of("true"),
-                "aws:CurrentTime", List.of(Instant.ofEpochMilli(nowMillis).toString()),
-                "aws:EpochTime", List.of(Long.toString(TimeUnit.MILLISECONDS.toSeconds(nowMillis))),
-                "s3:x-amz-acl", List.of("bucket-owner-full-control"));
-        Resource object = Resource.InS3.of(target, key, target.tenant());
-        Verdict verdict =
-                Evaluator.simulate(SERVICE, Rights.NONE, PUT, object, given, facts.policy(target), target.owner());
+        Verdict verdict = new ServiceWrite(SERVICE, route.source(), route.owner(), Map.of())
+                .verdict(facts, target, key, nowMillis);
         if (verdict.outcome() == Verdict.Outcome.EXPLICIT_DENY) {
             throw refusal(
                     route.status().targetBucket(),

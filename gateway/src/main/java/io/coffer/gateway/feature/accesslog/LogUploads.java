@@ -17,10 +17,9 @@ import io.coffer.gateway.store.object.NewObject;
 import io.coffer.gateway.store.object.NewPart;
 import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.object.WriteEncryption;
+import io.coffer.gateway.store.payload.BytesBody;
 import io.coffer.gateway.store.payload.ExpectedDigests;
-import io.coffer.gateway.store.payload.ObjectBody;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
@@ -130,7 +129,7 @@ final class LogUploads {
         private boolean putPart(byte[] lines) throws RequestException, IOException {
             NewPart part = new NewPart(target, upload, parts + 1, chosen, UNCOMPRESSED);
             try {
-                objects.uploads().putPart(part, new IncomingBody(new Lines(lines), ExpectedDigests.NONE));
+                objects.uploads().putPart(part, new IncomingBody(new BytesBody(lines), ExpectedDigests.NONE));
                 return true;
             } catch (RequestException e) {
                 return goneOrThrow(e);
@@ -199,34 +198,5 @@ final class LogUploads {
             return false;
         }
         throw e;
-    }
-
-    private static final class Lines implements ObjectBody {
-        /** The writer takes pieces of the size that it gets from the network. */
-        private static final int PIECE_BYTES = 64 << 10;
-
-        private final byte[] bytes;
-        private int position;
-
-        Lines(byte[] bytes) {
-            this.bytes = bytes;
-        }
-
-        @Override
-        public long length() {
-            return bytes.length;
-        }
-
-        @Override
-        public @Nullable ByteBuffer read() {
-            int length = Math.min(PIECE_BYTES, bytes.length - position);
-            position += length;
-            return length == 0 ? null : ByteBuffer.wrap(bytes, position - length, length);
-        }
-
-        @Override
-        public @Nullable String trailer(String name) {
-            return null;
-        }
     }
 }

@@ -61,6 +61,7 @@ import io.coffer.gateway.feature.health.HardwareInventory;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.inspect.ProcessView;
+import io.coffer.gateway.feature.inventory.Inventories;
 import io.coffer.gateway.feature.quota.QuotaSurvey;
 import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.feature.rate.RateLimits;
@@ -234,6 +235,19 @@ abstract class AdminFixture {
             history,
             new UsageReports(metadata, clock),
             quotas,
+            new Inventories(new Inventories.Parts(
+                    metadata,
+                    null,
+                    new BucketDocuments(metadata, new BucketCache(metadata, clock)),
+                    new BucketService(metadata, new BucketCache(metadata, clock)),
+                    objects,
+                    null,
+                    null,
+                    null,
+                    profiles,
+                    _ -> null,
+                    clock,
+                    () -> random)),
             new StoredBranding(metadata, clock),
             new BucketEvents(new BucketEvents.Parts(
                     metadata,

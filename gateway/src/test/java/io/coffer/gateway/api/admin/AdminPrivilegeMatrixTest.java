@@ -253,6 +253,9 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FO        GET support-bundle?node=none
             -*        GET branding
             F         PUT branding {}
+            FOR       GET inventories
+            FORTAL    GET buckets/lab-data/inventories
+            FOTAL     POST buckets/lab-data/inventories/i/run
             FOR       GET event-targets
             F         PUT event-targets/t {'url':'kafka://broker/topic'}
             F         DELETE event-targets/t

@@ -24,6 +24,7 @@ import io.coffer.gateway.feature.event.BucketEvents;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.inspect.Inspection;
+import io.coffer.gateway.feature.inventory.Inventories;
 import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.feature.rate.RateLimits;
 import io.coffer.gateway.feature.rate.RateShares;
@@ -88,6 +89,7 @@ public record AdminParts(
         History history,
         UsageReports usage,
         Quotas quotas,
+        Inventories inventories,
         StoredBranding branding,
         BucketEvents events,
         Remotes remotes,

@@ -54,7 +54,6 @@ final class UnsetConfigurations {
 
         several("Analytics", "analytics", "ListBucketAnalyticsConfigurationResult");
         several("IntelligentTiering", "intelligent-tiering", "ListBucketIntelligentTieringConfigurationsOutput");
-        several("Inventory", "inventory", "ListInventoryConfigurationsResult");
         several("Metrics", "metrics", "ListMetricsConfigurationsResult");
     }
 

@@ -1,0 +1,143 @@
+package io.coffer.gateway.feature.inventory;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.job.Scheduler;
+import io.coffer.common.lifecycle.LifecycleRules;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
+import io.coffer.gateway.access.auth.ResourceFacts;
+import io.coffer.gateway.access.encryption.ObjectEncryption;
+import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.switches.SwitchSource;
+import io.coffer.gateway.core.xml.InventoryConfiguration;
+import io.coffer.gateway.store.metadata.BucketDocuments;
+import io.coffer.gateway.store.metadata.ClusterMapCache;
+import io.coffer.gateway.store.metadata.GatewayShare;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.object.ObjectService;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and changes the inventories of buckets, and starts the job that makes their reports. Thread-safe. */
+public final class Inventories implements Measured {
+    private static final int FILE_BYTES = 8 << 20;
+
+    private final InventoryCounts counts = new InventoryCounts();
+    private final Parts parts;
+    private final StoredInventories stored;
+    private final Destinations destinations;
+    private volatile @Nullable Reports reports;
+
+    /** @param random a source for the calling thread */
+    public record Parts(
+            MetadataService metadata,
+            ClusterMapCache maps,
+            BucketDocuments documents,
+            BucketService buckets,
+            ObjectService objects,
+            ResourceFacts facts,
+            AccessCheck access,
+            ObjectEncryption encryption,
+            SwitchSource switches,
+            RulesOf<LifecycleRules> lifecycle,
+            InstantSource clock,
+            Supplier<RandomGenerator> random) {}
+
+    /** Finds rules of a bucket on which a column depends; null if it has none. */
+    @FunctionalInterface
+    public interface RulesOf<T> {
+        @Nullable
+        T of(Bucket bucket) throws RequestException;
+    }
+
+    public Inventories(Parts parts) {
+        this.parts = parts;
+        stored = new StoredInventories(parts.documents(), parts.buckets());
+        destinations = new Destinations(parts);
+    }
+
+    /** By their ids. */
+    public List<Inventory> of(Bucket bucket) throws RequestException {
+        return stored.of(bucket);
+    }
+
+    /** NoSuchConfiguration if there is none. */
+    public Inventory require(Bucket bucket, String id) throws RequestException {
+        return StoredInventories.require(of(bucket).stream()
+                .filter(one -> one.configuration().id().equals(id))
+                .findFirst()
+                .orElse(null));
+    }
+
+    /** Adds or replaces an inventory, if the request's sender may. The first report of a new one is due at once. */
+    public void put(Bucket bucket, InventoryConfiguration asked, Request request) throws RequestException {
+        parts.buckets().requireVersion(KnownVersions.DISK_FAULTS);
+        put(bucket, asked, destinations.accept(bucket, asked, request));
+    }
+
+    void put(Bucket bucket, InventoryConfiguration asked, Inventory.Route route) throws RequestException {
+        stored.change(
+                bucket,
+                asked.id(),
+                before -> before == null
+                        ? Inventory.of(asked, route, parts.clock().millis())
+                        : before.reconfigured(asked, route));
+        wake();
+    }
+
+    /** The reports that were made stay. NoSuchConfiguration if there is no such inventory. */
+    public void remove(Bucket bucket, String id) throws RequestException {
+        stored.change(bucket, id, before -> {
+            StoredInventories.require(before);
+            return null;
+        });
+    }
+
+    /** Makes a report due that shows the bucket as it is now or later. NoSuchConfiguration, and InvalidBucketState if it is disabled. */
+    public void order(Bucket bucket, String id) throws RequestException {
+        stored.change(bucket, id, before -> {
+            Inventory found = StoredInventories.require(before);
+            if (!found.configuration().enabled()) {
+                throw new RequestException(RequestError.INVALID_BUCKET_STATE, "The inventory is disabled.");
+            }
+            return found.ordered(parts.clock().millis());
+        });
+        wake();
+    }
+
+    private void wake() {
+        Reports started = reports;
+        if (started != null) {
+            started.wake();
+        }
+    }
+
+    public AutoCloseable start(Scheduler scheduler, NodeId self, GatewayShare.Source share) {
+        Reports started = reports(self.toString(), share, FILE_BYTES);
+        reports = started;
+        Scheduler.Running job = scheduler.start(started.job());
+        return () -> {
+            try (started) {
+                job.close();
+            }
+        };
+    }
+
+    Reports reports(String gateway, GatewayShare.Source share, int fileBytes) {
+        return new Reports(new Report.Context(parts, stored, destinations, gateway, fileBytes), counts, share);
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return counts.metrics();
+    }
+}

@@ -1,0 +1,2 @@
+/** Inventories of buckets, and their reports. */
+package io.coffer.it.inventory;
