@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 
@@ -113,8 +112,7 @@ public record BackupPlace(String location, String key, Access access) {
         Trust trust = trust(access.authorities());
         return new S3Target(
                 S3Location.parse(location, endpoint, access.region(), access.accessKey(), access.secretKey(), trust)
-                        .withSessionToken(access.sessionToken()),
-                InstantSource.system());
+                        .withSessionToken(access.sessionToken()));
     }
 
     /** The authorities of the Java runtime stay trusted, because AWS_CA_BUNDLE may have been set for another endpoint. */

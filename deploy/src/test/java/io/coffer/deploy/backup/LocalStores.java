@@ -9,13 +9,18 @@ import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.single.AcceptedLosses;
 import io.coffer.deploy.single.CofferServer;
+import io.coffer.gateway.access.auth.RequestSigner;
+import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.request.QueryParameters;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.outbound.PooledClient;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,11 +48,23 @@ final class LocalStores {
     }
 
     static byte[] send(CofferServer server, String method, String key, byte[] body) throws Exception {
-        S3Location bucket =
-                S3Location.parse("s3://bucket", server.s3(), "us-east-1", ACCESS_KEY, SECRET_KEY, Trust.SYSTEM);
-        try (S3Requests requests = new S3Requests(bucket, InstantSource.system(), Duration.ofMillis(10))) {
-            S3Answer answer = requests.send(method, key, QueryParameters.EMPTY, body);
-            assertThat(answer.isOk()).as(answer.error()).isTrue();
+        RequestSigner signer = new RequestSigner(ACCESS_KEY, Secret.of(SECRET_KEY), "us-east-1", "s3");
+        String path = key.isEmpty() ? "/bucket" : "/bucket/" + key;
+        try (PooledClient http = new PooledClient(Trust.SYSTEM, Duration.ofSeconds(10))) {
+            HttpResponse<byte[]> answer = http.send(
+                    signer.httpRequest(
+                            server.s3(),
+                            method,
+                            path,
+                            QueryParameters.EMPTY,
+                            Headers.EMPTY,
+                            body,
+                            System.currentTimeMillis()),
+                    HttpResponse.BodyHandlers.ofByteArray(),
+                    Duration.ofMinutes(2));
+            assertThat(answer.statusCode())
+                    .as(() -> new String(answer.body(), StandardCharsets.UTF_8))
+                    .isBetween(200, 299);
             return answer.body();
         }
     }

@@ -60,7 +60,7 @@ final class OtherEndpointsTest {
     @Test
     void aListingEndsOnItsLastPageWhateverTokenThatHas() throws Exception {
         String page =
-                "<R><Key>d/a</Key><IsTruncated>%s</IsTruncated><NextContinuationToken>%s</NextContinuationToken></R>";
+                "<R><Contents><Key>d/a</Key></Contents><IsTruncated>%s</IsTruncated><NextContinuationToken>%s</NextContinuationToken></R>";
         answer("/empty", 200, page.formatted(false, ""));
         answer("/needless", 200, page.formatted(false, "more"));
         answer("/lacking", 200, page.formatted(true, ""));

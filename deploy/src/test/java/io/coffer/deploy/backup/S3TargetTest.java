@@ -19,7 +19,6 @@ import io.coffer.common.id.ClusterId;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.single.CofferServer;
-import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -27,7 +26,6 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -62,12 +60,7 @@ final class S3TargetTest extends BackupTargetContract {
                 ConfigLoader.load(ServerConfig.class, new ConfigSource("c.yaml", yaml, Map.of(), Set.of()));
         server = CofferServer.start(
                 config, Map.of("COFFER_ROOT_ACCESS_KEY", ACCESS_KEY, "COFFER_ROOT_SECRET_KEY", SECRET_KEY));
-        try (S3Requests requests =
-                new S3Requests(location("backups", SECRET_KEY), InstantSource.system(), Duration.ofSeconds(1))) {
-            assertThat(requests.send("PUT", "", QueryParameters.EMPTY, new byte[0])
-                            .isOk())
-                    .isTrue();
-        }
+        LocalStores.send(server, "PUT", "", new byte[0]);
     }
 
     @AfterAll
@@ -80,12 +73,12 @@ final class S3TargetTest extends BackupTargetContract {
     }
 
     private static BackupTarget target(String place, String secret) throws BackupException {
-        return new S3Target(location(place, secret), InstantSource.system(), Duration.ofMillis(100), PAGE);
+        return new S3Target(location(place, secret), Duration.ofMillis(100), PAGE);
     }
 
     @Override
     protected BackupTarget target() throws Exception {
-        return target("backups/a prefix & <more>/" + PREFIXES.incrementAndGet() + '/', SECRET_KEY);
+        return target("bucket/a prefix & <more>/" + PREFIXES.incrementAndGet() + '/', SECRET_KEY);
     }
 
     @Test
@@ -134,7 +127,7 @@ final class S3TargetTest extends BackupTargetContract {
         assertThatThrownBy(() -> target("missing", SECRET_KEY).list("a"))
                 .isInstanceOf(BackupException.class)
                 .hasMessage("there is no bucket 'missing' at " + server.s3());
-        assertThatThrownBy(() -> target("backups", "wrong").put("a", new byte[1]))
+        assertThatThrownBy(() -> target("bucket", "wrong").put("a", new byte[1]))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("403 SignatureDoesNotMatch");
     }

@@ -1,10 +1,12 @@
 package io.coffer.gateway.core.outbound;
 
 import java.net.InetAddress;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
+import org.apache.hc.client5.http.impl.routing.SystemDefaultRoutePlanner;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -17,7 +19,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
-/** Sets the AWS SDK up for any S3 store. It uses no proxy, no profile file and no instance metadata. */
+/** Sets the AWS SDK up for any S3 store. It uses no profile file and no instance metadata. */
 public final class S3Clients {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
@@ -25,8 +27,22 @@ public final class S3Clients {
 
     private S3Clients() {}
 
-    /** A pool of connections to the addresses that the guard allows. A blocked write ends only when its virtual thread is interrupted. */
+    /** A pool of connections to the addresses that the guard allows, without a proxy. A blocked write ends only when its virtual thread is interrupted. */
     public static Apache5HttpClient.Builder connections(OutboundGuard guard, Trust trust) {
+        return pool(trust).dnsResolver(new SystemDefaultDnsResolver() {
+            @Override
+            public InetAddress[] resolve(String host) throws UnknownHostException {
+                return allowed(guard, super.resolve(host));
+            }
+        });
+    }
+
+    /** The same for backups, whose endpoint the operator names. Like {@link PooledClient}, it passes no guard and obeys the JVM's proxy settings. */
+    public static Apache5HttpClient.Builder unguardedConnections(Trust trust) {
+        return pool(trust).httpRoutePlanner(new SystemDefaultRoutePlanner(ProxySelector.getDefault()));
+    }
+
+    private static Apache5HttpClient.Builder pool(Trust trust) {
         return Apache5HttpClient.builder()
                 .connectionTimeout(CONNECT_TIMEOUT)
                 .socketTimeout(READ_TIMEOUT)
@@ -38,13 +54,7 @@ public final class S3Clients {
                 .proxyConfiguration(ProxyConfiguration.builder()
                         .useSystemPropertyValues(false)
                         .useEnvironmentVariableValues(false)
-                        .build())
-                .dnsResolver(new SystemDefaultDnsResolver() {
-                    @Override
-                    public InetAddress[] resolve(String host) throws UnknownHostException {
-                        return allowed(guard, super.resolve(host));
-                    }
-                });
+                        .build());
     }
 
     private static InetAddress[] allowed(OutboundGuard guard, InetAddress[] addresses) throws UnknownHostException {

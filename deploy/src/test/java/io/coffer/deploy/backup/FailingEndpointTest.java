@@ -9,22 +9,25 @@ import io.coffer.common.backup.BackupException;
 import io.coffer.common.io.NoSpaceException;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What is done about an endpoint that fails now and then. */
-final class S3RequestsTest {
+final class FailingEndpointTest {
     private static final int HANG_UP = -1;
 
     /** Statuses of the next answers, with the code of an error; after them all is well. */
@@ -42,7 +45,6 @@ final class S3RequestsTest {
         URI endpoint = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         target = new S3Target(
                 S3Location.parse("s3://b/p", endpoint, "us-east-1", "key", "secret", Trust.SYSTEM),
-                InstantSource.system(),
                 Duration.ofMillis(1),
                 1000);
     }
@@ -100,9 +102,19 @@ final class S3RequestsTest {
     }
 
     @Test
+    void anInterruptEndsARequestThatGetsNoAnswer() throws Exception {
+        CountDownLatch arrived = new CountDownLatch(1);
+        server.createContext("/b/p/silent", _ -> arrived.countDown());
+        FutureTask<byte[]> get = new FutureTask<>(() -> target.get("silent"));
+        Thread caller = Thread.ofPlatform().start(get);
+        arrived.await();
+        caller.interrupt();
+        assertThatThrownBy(() -> get.get(10, TimeUnit.SECONDS)).hasCauseInstanceOf(InterruptedIOException.class);
+    }
+
+    @Test
     void nobodyWaitsLongWhereNothingEverAnswered() {
         answers.addAll(List.of("-1", "-1", "-1", "-1"));
-        // The JDK's client repeats what only reads by itself.
         assertThatThrownBy(() -> target.put("a", new byte[1]))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("can't reach s3://b/p at http://127.0.0.1:");
