@@ -33,6 +33,8 @@ const RENAMED: Record<string, string> = {
   "TopicConfiguration.Topic": "TopicArn",
   "CloudFunctionConfiguration.CloudFunction": "LambdaFunctionArn",
   "Filter.S3Key": "Key",
+  "Encryption.SSE-S3": "SSES3",
+  "Encryption.SSE-KMS": "SSEKMS",
 };
 
 /** Lists that have an element of their own in XML, with the name of their items. */
@@ -40,11 +42,12 @@ const WRAPPED = new Map([
   ["TagSet", "Tag"],
   ["RoutingRules", "RoutingRule"],
   ["TargetGrants", "Grant"],
+  ["OptionalFields", "Field"],
 ]);
 
 const NUMBERS = /^(Days|Years|NoncurrentDays|NewerNoncurrentVersions|DaysAfterInitiation|MaxAgeSeconds|ObjectSize\w+)$/;
-const FLAGS = /^(Expired\w+|BucketKeyEnabled|(Block|Ignore|Restrict)Public\w+)$/;
-const MAY_BE_EMPTY = /^(Filter|SimplePrefix|PartitionedPrefix)$/;
+const FLAGS = /^(Expired\w+|BucketKeyEnabled|IsEnabled|(Block|Ignore|Restrict)Public\w+)$/;
+const MAY_BE_EMPTY = /^(Filter|SimplePrefix|PartitionedPrefix|SSE-S3)$/;
 
 /** A grantee's `Type` is an attribute in XML. */
 const XSI = "http://www.w3.org/2001/XMLSchema-instance";
@@ -71,7 +74,7 @@ function jsonOf(element: Element): unknown {
 
 export function asXml(name: string, value: unknown): string {
   if (value === undefined || value === null) return "";
-  if (!/^[A-Za-z]\w*$/.test(name)) throw new Error(`"${name}" is not the name of an element.`);
+  if (!/^[A-Za-z][\w-]*$/.test(name)) throw new Error(`"${name}" is not the name of an element.`);
   if (Array.isArray(value)) {
     const item = WRAPPED.get(name);
     const items = value.map((each) => asXml(item ?? name, each)).join("");

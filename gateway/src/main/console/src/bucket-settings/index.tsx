@@ -9,6 +9,7 @@ import { Compression } from "./Compression";
 import { Cors } from "./Cors";
 import { Delivery } from "./Delivery";
 import { Encryption } from "./Encryption";
+import { Inventories } from "./Inventories";
 import { Lifecycle } from "./Lifecycle";
 import { Notifications } from "./Notifications";
 import { ObjectLock } from "./ObjectLock";
@@ -45,6 +46,7 @@ export default function BucketSettings() {
       <Cards title={t.otherGroup}>
         <LimitCards kind="bucket" name={bucket} />
         <Notifications />
+        <Inventories />
         <Compression />
         <Tags />
       </Cards>

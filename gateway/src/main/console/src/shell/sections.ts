@@ -4,6 +4,7 @@ import {
   Building2,
   ChartLine,
   ChartPie,
+  ClipboardList,
   Database,
   Gauge,
   HardDrive,
@@ -50,6 +51,13 @@ const groups: SectionGroup[] = [
         icon: ChartLine,
         needs: "GetUsageReport",
         page: lazy(() => import("../usage")),
+      },
+      {
+        path: "/inventories",
+        title: t.inventories,
+        icon: ClipboardList,
+        needs: "ListInventories",
+        page: lazy(() => import("../inventories")),
       },
       {
         path: "/events",

@@ -12,6 +12,7 @@ export const de: typeof en = {
   rateLimits: "Ratenlimits",
   profiles: "Profile",
   events: "Ereignisse",
+  inventories: "Inventare",
   auditLog: "Audit-Protokoll",
   cluster: "Cluster",
   health: {

@@ -10,6 +10,7 @@ export const en = {
   rateLimits: "Rate limits",
   profiles: "Profiles",
   events: "Events",
+  inventories: "Inventories",
   auditLog: "Audit log",
   cluster: "Cluster",
   health: {

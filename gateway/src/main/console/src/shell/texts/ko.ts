@@ -12,6 +12,7 @@ export const ko: typeof en = {
   rateLimits: "속도 제한",
   profiles: "프로필",
   events: "이벤트",
+  inventories: "인벤토리",
   auditLog: "감사 로그",
   cluster: "클러스터",
   health: {

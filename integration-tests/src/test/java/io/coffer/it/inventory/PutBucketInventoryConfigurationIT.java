@@ -91,7 +91,9 @@ class PutBucketInventoryConfigurationIT {
         assertRefused(
                 400,
                 "MalformedXML",
-                () -> configure(store, bucket, daily(bucket).isEnabled(null)));
+                store.request("PUT", "/" + bucket + "?inventory&id=x")
+                        .document("<InventoryConfiguration><Id>x</Id></InventoryConfiguration>")
+                        .send());
     }
 
     @Test

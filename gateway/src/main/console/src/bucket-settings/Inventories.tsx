@@ -1,0 +1,194 @@
+import { Autocomplete, Button, Group, MultiSelect, Stack, Text } from "@mantine/core";
+import { useAdmin } from "../api/admin";
+import { s3, s3Xml } from "../api/s3";
+import { useBucket } from "../buckets/useBucket";
+import { useBuckets } from "../buckets/useBuckets";
+import { LIVE, order } from "../inventories/reports";
+import { t } from "../inventories/texts";
+import { shell } from "../ui/Command";
+import { common } from "../ui/texts";
+import { Time } from "../ui/values";
+import { asXml, fromXml } from "./documents";
+import type { Fields } from "./EditDialog";
+import { FlagField, RuleList, SelectField, TextField, Warning } from "./fields";
+import { SettingCard } from "./SettingCard";
+import type { Store } from "./stores";
+
+interface Destination {
+  Format?: string;
+  Bucket?: string;
+  Prefix?: string;
+}
+
+interface Inventory {
+  Id?: string;
+  IsEnabled?: boolean;
+  Filter?: { Prefix?: string };
+  Destination?: { S3BucketDestination?: Destination };
+  Schedule?: { Frequency?: string };
+  IncludedObjectVersions?: string;
+  OptionalFields?: string[];
+}
+
+interface Configuration {
+  InventoryConfigurationList?: Inventory[];
+}
+
+const ARN = "arn:aws:s3:::";
+
+const FIELDS = [
+  "Size",
+  "LastModifiedDate",
+  "ETag",
+  "StorageClass",
+  "IsMultipartUploaded",
+  "ReplicationStatus",
+  "EncryptionStatus",
+  "ObjectLockRetainUntilDate",
+  "ObjectLockMode",
+  "ObjectLockLegalHoldStatus",
+  "BucketKeyStatus",
+  "ChecksumAlgorithm",
+  "ObjectAccessControlList",
+  "ObjectOwner",
+  "LifecycleExpirationDate",
+];
+
+/** S3 sets and deletes one inventory at a time. */
+function changes(
+  { InventoryConfigurationList: now = [] }: Configuration,
+  { InventoryConfigurationList: before = [] }: Configuration,
+) {
+  return {
+    set: now.filter((one) => !before.some((old) => JSON.stringify(old) === JSON.stringify(one))),
+    deleted: before.filter((old) => !now.some(({ Id }) => Id === old.Id)),
+  };
+}
+
+const store: Store<Configuration> = {
+  name: "inventory",
+  reversible: false,
+  async read(bucket) {
+    const root = await s3Xml({
+      method: "GET",
+      bucket,
+      query: { inventory: "" },
+      action: "s3:GetInventoryConfiguration",
+    });
+    const list = [...root.children].filter(({ localName }) => localName === "InventoryConfiguration");
+    return { InventoryConfigurationList: list.map(fromXml) };
+  },
+  async write(bucket, document, before) {
+    const ids = document.InventoryConfigurationList?.map(({ Id }) => Id) ?? [];
+    if (new Set(ids).size < ids.length) throw new Error(t.duplicate);
+    const { set, deleted } = changes(document, before);
+    const call = (id = "") => ({ bucket, query: { inventory: "", id }, action: "s3:PutInventoryConfiguration" });
+    for (const one of set) await s3({ ...call(one.Id), method: "PUT", body: asXml("InventoryConfiguration", one) });
+    for (const { Id } of deleted) await s3({ ...call(Id), method: "DELETE" });
+  },
+  command(bucket, document, before) {
+    const { set, deleted } = changes(document, before);
+    const aws = (verb: string, id = "", ...more: string[]) =>
+      shell(`aws s3api ${verb}-bucket-inventory-configuration --bucket`, bucket, "--id", id, ...more);
+    const lines = [
+      ...set.map((one) => aws("put", one.Id, "--inventory-configuration", JSON.stringify(one))),
+      ...deleted.map(({ Id }) => aws("delete", Id)),
+    ];
+    return lines.join("\n") || shell("aws s3api list-bucket-inventory-configurations --bucket", bucket);
+  },
+};
+
+export function Inventories() {
+  const bucket = useBucket();
+  const reports = useAdmin("get", "/v1/buckets/{bucket}/inventories", { params: { path: { bucket } } }, LIVE).data
+    ?.items;
+  return (
+    <SettingCard title={t.inventories} description={t.cardText} store={store} form={Form}>
+      {({ InventoryConfigurationList: list = [] }) => (
+        <Stack gap="xs" className="wraps">
+          {list.length === 0 && <Text>{t.none}</Text>}
+          {list.map(({ Id }) => {
+            const report = reports?.find(({ id }) => id === Id);
+            return (
+              <Stack key={Id} gap={4}>
+                <Group justify="space-between">
+                  <Text>{report ? `${Id}: ${t.states[report.state] ?? report.state}` : Id}</Text>
+                  {report?.lastReport && <Time at={report.lastReport} />}
+                  {report && report.state !== "disabled" && (
+                    <Button variant="default" size="xs" aria-label={`${t.run}: ${Id}`} onClick={() => order(report)}>
+                      {t.run}
+                    </Button>
+                  )}
+                </Group>
+                {report?.failure && <Warning>{report.failure}</Warning>}
+              </Stack>
+            );
+          })}
+        </Stack>
+      )}
+    </SettingCard>
+  );
+}
+
+function Form({ value, onChange }: Fields<Configuration>) {
+  return (
+    <RuleList<Inventory>
+      value={value.InventoryConfigurationList ?? []}
+      onChange={(InventoryConfigurationList) => onChange({ InventoryConfigurationList })}
+      fresh={() => ({
+        Id: "",
+        IsEnabled: true,
+        Destination: { S3BucketDestination: { Format: "CSV", Bucket: ARN, Prefix: "inventory" } },
+        Schedule: { Frequency: "Daily" },
+        IncludedObjectVersions: "Current",
+        OptionalFields: FIELDS.slice(0, 3),
+      })}
+      summary={({ Id }) => Id || t.inventories}
+      form={(fields) => <InventoryForm {...fields} />}
+    />
+  );
+}
+
+function InventoryForm({ value, onChange }: Fields<Inventory>) {
+  const buckets = useBuckets().items ?? [];
+  const destination = value.Destination?.S3BucketDestination;
+  const set = (changed: Inventory) => onChange({ ...value, ...changed });
+  const send = (changed: Destination) => set({ Destination: { S3BucketDestination: { ...destination, ...changed } } });
+  return (
+    <>
+      <TextField label={common.name} value={value.Id} onChange={(Id = "") => set({ Id })} />
+      <FlagField label={t.enabled} value={value.IsEnabled} onChange={(IsEnabled) => set({ IsEnabled })} />
+      <Autocomplete
+        label={t.destination}
+        required
+        limit={8}
+        data={buckets.map(({ name }) => name)}
+        value={destination?.Bucket?.replace(ARN, "") ?? ""}
+        onChange={(name) => send({ Bucket: ARN + name })}
+      />
+      <TextField label={t.destinationPrefix} value={destination?.Prefix} onChange={(Prefix) => send({ Prefix })} />
+      <TextField
+        label={t.filter}
+        value={value.Filter?.Prefix}
+        onChange={(Prefix) => set({ Filter: Prefix ? { Prefix } : undefined })}
+      />
+      <SelectField
+        label={t.frequency}
+        choices={{ Daily: t.daily, Weekly: t.weekly }}
+        value={value.Schedule?.Frequency ?? "Daily"}
+        onChange={(Frequency) => set({ Schedule: { Frequency } })}
+      />
+      <FlagField
+        label={t.allVersions}
+        value={value.IncludedObjectVersions === "All"}
+        onChange={(all) => set({ IncludedObjectVersions: all ? "All" : "Current" })}
+      />
+      <MultiSelect
+        label={t.fields}
+        data={FIELDS}
+        value={value.OptionalFields ?? []}
+        onChange={(OptionalFields) => set({ OptionalFields })}
+      />
+    </>
+  );
+}

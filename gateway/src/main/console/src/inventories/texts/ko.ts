@@ -1,0 +1,32 @@
+import type { en } from "./en";
+
+export const ko: typeof en = {
+  inventories: "인벤토리",
+  pageText: "인벤토리는 버킷의 객체 목록을 매일 또는 매주 만듭니다. 인벤토리는 각 버킷의 설정에 있습니다.",
+  cardText: "객체 목록을 CSV로 버킷에 기록합니다.",
+  none: "인벤토리 없음",
+  bucket: "버킷",
+  state: "상태",
+  lastReport: "마지막 보고서",
+  rows: "행",
+  failure: "마지막 실패",
+  run: "지금 보고서 만들기",
+  ordered: "보고서를 요청했습니다.",
+  enabled: "보고서 만들기",
+  destination: "대상 버킷",
+  destinationPrefix: "보고서 접두사",
+  filter: "이 접두사가 있는 키만",
+  frequency: "빈도",
+  daily: "매일",
+  weekly: "매주",
+  allVersions: "모든 버전 포함",
+  fields: "추가 열",
+  duplicate: "인벤토리마다 고유한 이름이 필요합니다.",
+  states: {
+    disabled: "비활성",
+    running: "실행 중",
+    failing: "실패",
+    due: "대기 중",
+    idle: "최신",
+  } as Record<string, string>,
+};
