@@ -42,6 +42,7 @@ import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.ObjectServer;
 import io.coffer.gateway.feature.delivery.PublicAddresses;
 import io.coffer.gateway.feature.inspect.RecentRequests;
+import io.coffer.gateway.feature.replication.link.ReplicaReceiver;
 import io.coffer.gateway.feature.website.AnonymousVisitors;
 import io.coffer.gateway.feature.website.SiteRules;
 import io.coffer.gateway.store.placement.UsableSpace;
@@ -147,6 +148,8 @@ final class ApiLayer {
                 features.accessLogs.configurations(),
                 features.events.notifications(),
                 features.events.watches(),
+                features.replications,
+                new ReplicaReceiver(features.replications.site()),
                 parts.random()));
         SystemFiles files = new SystemFiles(
                 store.metadata,
@@ -261,6 +264,7 @@ final class ApiLayer {
                 features.branding,
                 features.events,
                 store.remotes,
+                features.replications,
                 parts.readiness(),
                 parts.copied(),
                 parts.metrics(),

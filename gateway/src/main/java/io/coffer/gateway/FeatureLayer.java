@@ -23,11 +23,15 @@ import io.coffer.gateway.feature.quota.QuotaSurvey;
 import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.feature.rate.RateLimits;
 import io.coffer.gateway.feature.rate.RateShares;
+import io.coffer.gateway.feature.replication.Replications;
+import io.coffer.gateway.feature.replication.link.Site;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.usage.StorageSampler;
 import io.coffer.gateway.feature.usage.TrafficRecorder;
 import io.coffer.gateway.feature.usage.UsageReports;
 import io.coffer.gateway.feature.verify.Verifier;
+import io.coffer.gateway.store.change.ChangeLogs;
+import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.InstantSource;
 
@@ -56,6 +60,7 @@ final class FeatureLayer {
     final AlarmDelivery alarmDelivery;
     final StoredBranding branding;
     final BucketEvents events;
+    final Replications replications;
 
     FeatureLayer(Gateway.Settings settings, Gateway.Parts parts, StoreLayer store, AccessLayer access) {
         InstantSource clock = parts.clock();
@@ -128,6 +133,20 @@ final class FeatureLayer {
                 clock));
         alarmDelivery = new AlarmDelivery(parts.alarms(), health::latest, metadata, inspection.peers(), clock);
         branding = new StoredBranding(metadata, clock);
+        Site site = new Site(
+                metadata,
+                store.objects,
+                new Subscriptions(store.bucketService, store.documents),
+                access.encryption,
+                access.acls,
+                access.authorizer,
+                access.profiles,
+                store.remotes);
+        replications = new Replications(
+                site,
+                new ChangeLogs(metadata, store.maps, store.bucketService),
+                rateShares::ofBandwidth,
+                parts.random());
         events = new BucketEvents(new BucketEvents.Parts(
                 metadata,
                 store.maps,

@@ -157,6 +157,7 @@ public final class Gateway implements Measured {
                         features.usage,
                         features.quotaSurvey,
                         features.events,
+                        features.replications,
                         api.s3)
                 .forEach(metrics::include);
         metrics.include(access.overload, "queue", "overload");
@@ -271,10 +272,12 @@ public final class Gateway implements Measured {
         Scheduler.Running coding = StandInRounds.start(scheduler, share, store.metadata, store.maps, store.coder);
         AutoCloseable metering = startMetering(scheduler, Node.Role.GATEWAY);
         AutoCloseable events = features.events.start(scheduler, self, share);
+        AutoCloseable replication = features.replications.start(scheduler, self, share);
         Scheduler.Running others = scheduler.start(jobs);
         return () -> {
             try (logs) {
                 events.close();
+                replication.close();
                 inventories.close();
                 coding.close();
                 store.rewriting.shutdownNow();

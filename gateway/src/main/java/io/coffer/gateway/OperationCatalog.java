@@ -58,12 +58,17 @@ import io.coffer.gateway.api.s3.operation.object.PutObjectLegalHold;
 import io.coffer.gateway.api.s3.operation.object.PutObjectRetention;
 import io.coffer.gateway.api.s3.operation.object.PutObjectTagging;
 import io.coffer.gateway.api.s3.operation.object.RenameObject;
+import io.coffer.gateway.api.s3.operation.replica.DescribeReplicas;
+import io.coffer.gateway.api.s3.operation.replica.MinioReplicas;
+import io.coffer.gateway.api.s3.operation.replica.PostReplica;
 import io.coffer.gateway.api.s3.operation.service.ListBuckets;
 import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.feature.accesslog.LogConfigurations;
 import io.coffer.gateway.feature.event.Notifications;
 import io.coffer.gateway.feature.event.Watches;
 import io.coffer.gateway.feature.inventory.Inventories;
+import io.coffer.gateway.feature.replication.Replications;
+import io.coffer.gateway.feature.replication.link.ReplicaReceiver;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
@@ -84,6 +89,7 @@ public final class OperationCatalog {
 
     private final List<Offered> offered = new ArrayList<>();
     private final List<Extension> extensions = new ArrayList<>();
+    private final MinioReplicas minio;
 
     /**
      * What the operations work with.
@@ -108,6 +114,8 @@ public final class OperationCatalog {
             LogConfigurations logs,
             Notifications notifications,
             Watches watches,
+            Replications replications,
+            ReplicaReceiver receiver,
             Supplier<RandomGenerator> random) {}
 
     /** @param limits what of it isn't offered; empty when all of it is */
@@ -148,7 +156,7 @@ public final class OperationCatalog {
         offer(new DeleteBucket(buckets, parts.buckets()), "");
         offer(new GetBucketLocation(buckets), "");
         offer(new GetBucketVersioning(buckets, parts.buckets()), "");
-        offer(new PutBucketVersioning(buckets, parts.buckets()), "no MFA delete");
+        offer(new PutBucketVersioning(buckets, parts.buckets(), parts.documents()), "no MFA delete");
         offerAccess(parts, buckets, accounts, lists);
         offer(new ListObjects(metadata, buckets, objects.list()), "");
         offer(new ListObjectsV2(metadata, buckets, objects.list()), "");
@@ -209,6 +217,13 @@ public final class OperationCatalog {
         extend(
                 new ListenBucketNotification(buckets, parts.watches()),
                 "MinIO: streams the events of a bucket to [`mc watch`](../use/events.md#watch-a-bucket)");
+        extend(
+                new PostReplica(buckets, parts.receiver()),
+                "Coffer: takes a version that [another Coffer replicates](../use/replication.md)");
+        extend(
+                new DescribeReplicas(buckets, parts.receiver()),
+                "Coffer: describes a destination bucket to another Coffer");
+        minio = new MinioReplicas(objects, buckets, described, parts.access());
         for (Operation tags : new ResourceTags(metadata, buckets, parts.documents(), parts.buckets()).operations()) {
             extend(tags, "Amazon's [S3 Control](dialects.md#other-apis), for the tags of buckets");
         }
@@ -221,6 +236,7 @@ public final class OperationCatalog {
                 encryption,
                 parts.logs(),
                 parts.notifications(),
+                parts.replications(),
                 parts.random());
         BucketConfigurations.all(buckets, configured).forEach(row -> offer(row.operation(), row.limits()));
     }
@@ -247,7 +263,7 @@ public final class OperationCatalog {
 
     public List<Operation> operations() {
         return Stream.concat(
-                        offered.stream().map(Offered::operation),
+                        offered.stream().map(Offered::operation).map(minio::around),
                         extensions.stream().map(Extension::operation))
                 .toList();
     }
@@ -269,8 +285,7 @@ public final class OperationCatalog {
                 "PutBucketAbac",
                 "PutBucketAnalyticsConfiguration",
                 "PutBucketIntelligentTieringConfiguration",
-                "PutBucketMetricsConfiguration",
-                "PutBucketReplication");
+                "PutBucketMetricsConfiguration");
         refuse(all, "objects are encrypted as they were written", "UpdateObjectEncryption");
         refuse(
                 all,

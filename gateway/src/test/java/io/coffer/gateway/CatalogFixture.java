@@ -21,6 +21,8 @@ public final class CatalogFixture {
             null,
             null,
             null,
+            null,
+            null,
             null));
 
     private CatalogFixture() {}

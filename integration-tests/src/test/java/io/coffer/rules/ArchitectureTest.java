@@ -234,6 +234,7 @@ final class ArchitectureTest {
                         "ClusterLayout", // It and the next ones read their own stored data.
                         "EventRules",
                         "Remotes",
+                        "ReplicationProgress",
                         "EventTargets");
     }
 

@@ -86,6 +86,7 @@ public enum JobKind {
             "Registers a dataserver again after a restore of the metadata."),
     RELAY(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Listens at the metaservers for the questions of other nodes."),
     REPAIR_WATCH(Ownership.LEADER, Pause.REFUSED, "", "Computes the rate and expected end of repair."),
+    REPLICATION(Ownership.SHARE, Pause.ALLOWED, "", "Sends the changes of buckets to their replication destinations."),
     RETURNED_DISK_SCAN(
             Ownership.LEADER,
             Pause.ALLOWED,

@@ -44,7 +44,7 @@ public record LifecycleFilter(@Nullable String prefix, Map<String, String> tags,
         return prefix == null || key.startsWith(prefix);
     }
 
-    boolean covers(LifecycleRules.Facts version) {
+    public boolean covers(LifecycleRules.Facts version) {
         return covers(version.key())
                 && (largerThan == ANY_SIZE || version.size() > largerThan)
                 && (smallerThan == ANY_SIZE || version.size() < smallerThan)

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.background;
 
+import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Step;
 import io.coffer.common.lifecycle.LifecycleDay;
 import io.coffer.common.lifecycle.LifecycleRules;
@@ -9,14 +10,18 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.change.Subscription;
 import io.coffer.common.metadata.object.DeleteReply;
 import io.coffer.common.metadata.object.ObjectCommand.DeleteObjects;
 import io.coffer.common.metadata.object.ObjectQuery.ListVersions;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.VersionsPage;
+import io.coffer.common.metadata.replica.ReplicationRules;
 import io.coffer.common.metadata.upload.Upload;
 import io.coffer.common.metadata.upload.UploadCommand.AbortUpload;
 import io.coffer.common.metadata.upload.UploadQuery.ListUploads;
@@ -56,6 +61,7 @@ final class LifecycleScan {
     private final Set<String> refusedKeys = new HashSet<>();
 
     private final Deque<Upload> aborts = new ArrayDeque<>();
+    private ReplicationRules replication = ReplicationRules.NONE;
     private boolean versionsDone;
     private boolean uploadsDone;
     private @Nullable ObjectVersion lastVersion;
@@ -89,7 +95,10 @@ final class LifecycleScan {
         this.tally = tally;
         ref = new PartitionRef(bucket.id(), partition.id(), partition.epoch());
         judge = new VersionJudge(
-                rules, day, removal -> (removal.uncoversOlder() ? lastRemovals : removals).add(removal));
+                rules,
+                day,
+                version -> replication.isOutstanding(version),
+                removal -> (removal.uncoversOlder() ? lastRemovals : removals).add(removal));
         prefix = rules.commonPrefix();
         versionsDone = !rules.concernsVersions();
         uploadsDone = !rules.concernsUploads();
@@ -149,6 +158,7 @@ final class LifecycleScan {
                         true,
                         resume));
         resume = page.resume();
+        replication = bucket.settings().hasChangeLog() ? replication() : ReplicationRules.NONE;
         long now = calls.now();
         for (Entry<ObjectVersion> entry : page.entries()) {
             if (entry instanceof Entry.Item<ObjectVersion>(ObjectVersion version)) {
@@ -167,6 +177,13 @@ final class LifecycleScan {
         // Only the last key of the page before can go on in this one.
         refusedKeys.removeIf(key -> last == null || !key.equals(last.key()));
         lastRemovals.removeIf(this::mustStay);
+    }
+
+    /** The rules are read after each page, because they may change during a scan. */
+    private ReplicationRules replication() throws MetadataUnavailableException, RefusedException, InterruptedException {
+        return ReplicationRules.of(Subscription.decode(
+                calls.ask(GroupId.SYSTEM, new BucketQuery.GetBucketDocument(bucket.id(), DocumentKind.SUBSCRIPTIONS))
+                        .content()));
     }
 
     private boolean mustStay(LifecycleRemoval removal) {

@@ -6,6 +6,7 @@ import io.coffer.common.lifecycle.LifecycleRules.Facts;
 import io.coffer.common.metadata.object.DeleteTarget;
 import io.coffer.common.metadata.object.ObjectVersion;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class VersionJudge {
     private final LifecycleRules rules;
     private final LifecycleDay day;
+    private final Predicate<ObjectVersion> unreplicated;
     private final Consumer<LifecycleRemoval> removals;
 
     private @Nullable String key;
@@ -34,10 +36,18 @@ final class VersionJudge {
     /** Whether a lock keeps one of the versions of that key. The object is then hidden behind a delete marker. */
     private boolean locked;
 
-    /** @param removals gets what goes */
-    VersionJudge(LifecycleRules rules, LifecycleDay day, Consumer<LifecycleRemoval> removals) {
+    /**
+     * @param unreplicated tells the versions that a destination still waits for, which stay
+     * @param removals gets what goes
+     */
+    VersionJudge(
+            LifecycleRules rules,
+            LifecycleDay day,
+            Predicate<ObjectVersion> unreplicated,
+            Consumer<LifecycleRemoval> removals) {
         this.rules = rules;
         this.day = day;
+        this.unreplicated = unreplicated;
         this.removals = removals;
     }
 
@@ -57,6 +67,9 @@ final class VersionJudge {
     }
 
     private void showNewest(ObjectVersion version, long nowMillis) {
+        if (unreplicated.test(version)) {
+            return;
+        }
         if (version.deleteMarker()) {
             loneMarker = version;
             return;
@@ -114,8 +127,8 @@ final class VersionJudge {
         }
     }
 
-    private static boolean isLocked(ObjectVersion version, long nowMillis) {
-        return version.attributes().lock().forbidsDeletion(nowMillis, false);
+    private boolean isLocked(ObjectVersion version, long nowMillis) {
+        return unreplicated.test(version) || version.attributes().lock().forbidsDeletion(nowMillis, false);
     }
 
     private static Facts facts(ObjectVersion version) {

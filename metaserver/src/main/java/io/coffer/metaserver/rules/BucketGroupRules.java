@@ -16,6 +16,7 @@ import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.SetAllowance;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
+import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.upload.UploadCommand;
@@ -29,6 +30,7 @@ import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.encryption.SealRules;
 import io.coffer.metaserver.state.object.ContentRules;
 import io.coffer.metaserver.state.object.ObjectRules;
+import io.coffer.metaserver.state.object.ReplicaRules;
 import io.coffer.metaserver.state.quota.AllowanceRules;
 import io.coffer.metaserver.state.reclaim.ReclaimRules;
 import io.coffer.metaserver.state.rewrite.RewriteRules;
@@ -43,6 +45,7 @@ public final class BucketGroupRules implements GroupRules {
     private final ObjectRules objects;
     private final UploadRules uploads;
     private final ReclaimRules reclaim;
+    private final ReplicaRules replicas;
 
     /** @param self the group whose rules these are: the owner of the extents it is the first to commit */
     public BucketGroupRules(GroupId self) {
@@ -51,6 +54,7 @@ public final class BucketGroupRules implements GroupRules {
         objects = new ObjectRules(contents);
         uploads = new UploadRules(contents);
         reclaim = new ReclaimRules(contents);
+        replicas = new ReplicaRules(contents, UploadRules::assembleReplica);
     }
 
     @Override
@@ -90,6 +94,7 @@ public final class BucketGroupRules implements GroupRules {
                     case UploadCommand.PutPart c -> c.partition();
                     case UploadCommand.CompleteUpload _, UploadCommand.AbortUpload _ -> null;
                 };
+            case ReplicaCommand.PutReplica c -> c.partition();
             default -> null;
         };
     }
@@ -106,6 +111,7 @@ public final class BucketGroupRules implements GroupRules {
             case RaiseGroupVersion c -> ClusterVersionRules.raise(tx, c.version());
             case ChangeCommand.SetSubscriptions c -> PartitionRules.subscribe(tx, stamp, c);
             case ChangeCommand<?> c -> ChangeRules.apply(tx, stamp, c);
+            case ReplicaCommand<?> c -> replicas.apply(tx, stamp, c);
             case ReclaimCommand<?> c -> reclaim.apply(tx, stamp, c);
             default -> throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a command of a bucket group");
         };

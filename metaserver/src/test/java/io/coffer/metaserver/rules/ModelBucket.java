@@ -82,6 +82,7 @@ final class ModelBucket {
         for (Version version : versions(key)) {
             boolean found = switch (selector) {
                 case VersionSelector.Latest() -> true;
+                case VersionSelector.Foreign _ -> false;
                 case VersionSelector.Null() -> version.nullVersion();
                 case VersionSelector.Exact(var id) -> id.sequence() == version.sequence();
             };

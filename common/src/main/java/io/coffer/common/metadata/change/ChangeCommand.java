@@ -10,6 +10,7 @@ import io.coffer.common.metadata.bucket.BucketDocumentReply;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.proto.metadata.ChangeMessages;
 import io.coffer.proto.metadata.CommandMessages;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /** Commands about the change logs of a bucket group. */
@@ -73,6 +74,46 @@ public sealed interface ChangeCommand<R extends Reply> extends BucketGroupComman
         public static AdvanceCursor fromMessage(ChangeMessages.AdvanceCursor m) {
             return new AdvanceCursor(
                     new BucketId(m.getBucket()), m.getConsumer(), m.getHolder(), m.getPosition(), m.getFailure());
+        }
+    }
+
+    /**
+     * Stores the progress of a consumer's work beside the entries, which ends its failure. Only the holder of its cursor may do so; the refusals are those of {@link AdvanceCursor}.
+     *
+     * @param definitionHash the hash code of the definition that it has followed. If that was replaced meanwhile, it is woken at once
+     * @param wakeAfterMillis the time until it has more of that work; negative for never
+     */
+    record NoteProgress(
+            BucketId bucket,
+            String consumer,
+            long holder,
+            ByteBuffer progress,
+            int definitionHash,
+            long wakeAfterMillis)
+            implements ChangeCommand<Reply.Done> {
+        public NoteProgress {
+            progress = progress.asReadOnlyBuffer();
+        }
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getNoteProgressBuilder()
+                    .setBucket(bucket.value())
+                    .setConsumer(consumer)
+                    .setHolder(holder)
+                    .setProgress(Messages.wrap(progress))
+                    .setDefinitionHash(definitionHash)
+                    .setWakeAfterMillis(wakeAfterMillis);
+        }
+
+        public static NoteProgress fromMessage(ChangeMessages.NoteProgress m) {
+            return new NoteProgress(
+                    new BucketId(m.getBucket()),
+                    m.getConsumer(),
+                    m.getHolder(),
+                    m.getProgress().asReadOnlyByteBuffer(),
+                    m.getDefinitionHash(),
+                    m.getWakeAfterMillis());
         }
     }
 

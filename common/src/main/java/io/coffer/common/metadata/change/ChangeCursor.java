@@ -15,6 +15,7 @@ import java.time.Duration;
  * @param failures the number of attempts that have failed in a row
  * @param failure the reason of the last of them
  * @param retryMillis the time of the next attempt after a failure
+ * @param wakeMillis the time at which it has work beside the entries; 0 for never
  */
 public record ChangeCursor(
         String consumer,
@@ -25,12 +26,36 @@ public record ChangeCursor(
         long deliveredMillis,
         int failures,
         String failure,
-        long retryMillis)
+        long retryMillis,
+        long wakeMillis)
         implements Reply {
     public static final Duration LEASE = Duration.ofSeconds(30);
 
     public static ChangeCursor at(String consumer, boolean watch, long position) {
-        return new ChangeCursor(consumer, watch, position, 0, 0, 0, 0, "", 0);
+        return new ChangeCursor(consumer, watch, position, 0, 0, 0, 0, "", 0, 0);
+    }
+
+    public ChangeCursor wokenAt(long millis) {
+        return new ChangeCursor(
+                consumer,
+                watch,
+                position,
+                holder,
+                leaseMillis,
+                deliveredMillis,
+                failures,
+                failure,
+                retryMillis,
+                millis);
+    }
+
+    public ChangeCursor recovered() {
+        return new ChangeCursor(consumer, watch, position, holder, leaseMillis, deliveredMillis, 0, "", 0, wakeMillis);
+    }
+
+    /** The time of its next turn; {@link Long#MAX_VALUE} for never. */
+    public long dueMillis(boolean behind) {
+        return behind ? retryMillis : wakeMillis == 0 ? Long.MAX_VALUE : Math.max(wakeMillis, retryMillis);
     }
 
     @Override
@@ -49,6 +74,7 @@ public record ChangeCursor(
                 .setFailures(failures)
                 .setFailure(failure)
                 .setRetryMillis(retryMillis)
+                .setWakeMillis(wakeMillis)
                 .build();
     }
 
@@ -62,6 +88,7 @@ public record ChangeCursor(
                 m.getDeliveredMillis(),
                 m.getFailures(),
                 m.getFailure(),
-                m.getRetryMillis());
+                m.getRetryMillis(),
+                m.getWakeMillis());
     }
 }

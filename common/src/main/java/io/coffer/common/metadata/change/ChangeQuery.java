@@ -4,6 +4,7 @@ import io.coffer.common.codec.Messages;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.BucketGroupQuery;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.BucketDocumentReply;
 import io.coffer.proto.metadata.ChangeMessages;
 import io.coffer.proto.metadata.QueryMessages;
 import java.nio.ByteBuffer;
@@ -42,6 +43,18 @@ public sealed interface ChangeQuery<R extends Reply> extends BucketGroupQuery<R>
 
         public static ListChangeLogs fromMessage(ChangeMessages.ListChangeLogs m) {
             return new ListChangeLogs(m.getDueMillis(), m.getAfter().asReadOnlyByteBuffer());
+        }
+    }
+
+    /** The last {@link ChangeCommand.NoteProgress} of a consumer; empty for none. The reply has no revision. */
+    record ReadProgress(BucketId bucket, String consumer) implements ChangeQuery<BucketDocumentReply> {
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            envelope.getReadProgressBuilder().setBucket(bucket.value()).setConsumer(consumer);
+        }
+
+        public static ReadProgress fromMessage(ChangeMessages.ReadProgress m) {
+            return new ReadProgress(new BucketId(m.getBucket()), m.getConsumer());
         }
     }
 

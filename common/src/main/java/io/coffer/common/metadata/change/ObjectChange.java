@@ -69,6 +69,7 @@ public record ObjectChange(
                 .setCause(ChangeMessages.ChangeCause.valueOf(cause.name()))
                 .setKey(key)
                 .setVersion(version.sequence())
+                .setForeignId(version.foreign())
                 .setNullVersion(nullVersion)
                 .setSize(size)
                 .setEtag(etag)
@@ -83,7 +84,7 @@ public record ObjectChange(
                 Kind.valueOf(m.getKind().name()),
                 Cause.valueOf(m.getCause().name()),
                 m.getKey(),
-                new VersionId(m.getVersion()),
+                new VersionId(m.getVersion(), m.getForeignId()),
                 m.getNullVersion(),
                 m.getSize(),
                 m.getEtag(),

@@ -9,10 +9,19 @@ import java.util.List;
  * A consumer of a bucket's change log.
  *
  * @param definition the consumer's own settings. The log keeps them, so that it can be consumed after the bucket is deleted
+ * @param scans whether it has work beside the entries, so that a new definition wakes it
+ * @param lane from 1 to {@link #LANES}, the class of the version ids that the bucket gives out; 0 for any. Buckets that replicate to each other have
+ *     different lanes, so that they never give the same id to two versions
  */
-public record Subscription(String consumer, ByteBuffer definition) {
+public record Subscription(String consumer, ByteBuffer definition, boolean scans, int lane) {
     /** The most that one bucket may have. */
     public static final int MAX_PER_BUCKET = 16;
+
+    public static final int LANES = 16;
+
+    public Subscription(String consumer, ByteBuffer definition) {
+        this(consumer, definition, false, 0);
+    }
 
     public Subscription {
         definition = definition.asReadOnlyBuffer();
@@ -35,11 +44,13 @@ public record Subscription(String consumer, ByteBuffer definition) {
     ChangeMessages.Subscription toMessage() {
         return ChangeMessages.Subscription.newBuilder()
                 .setConsumer(consumer)
+                .setScans(scans)
+                .setLane(lane)
                 .setDefinition(Messages.wrap(definition))
                 .build();
     }
 
     static Subscription fromMessage(ChangeMessages.Subscription m) {
-        return new Subscription(m.getConsumer(), m.getDefinition().asReadOnlyByteBuffer());
+        return new Subscription(m.getConsumer(), m.getDefinition().asReadOnlyByteBuffer(), m.getScans(), m.getLane());
     }
 }

@@ -25,6 +25,7 @@ public record DeleteReply(
         return ReplyMessages.DeleteReply.newBuilder()
                 .setRefusal(Refusal.toMessage(refusal))
                 .setVersion(version == null ? 0 : version.sequence())
+                .setForeignId(version == null ? "" : version.foreign())
                 .setNullVersion(nullVersion)
                 .setDeleteMarker(deleteMarker)
                 .build();
@@ -33,12 +34,8 @@ public record DeleteReply(
     public static DeleteReply fromMessage(ReplyMessages.DeleteReply m) {
         return new DeleteReply(
                 Refusal.fromMessage(m.getRefusal()),
-                versionOrNull(m.getVersion()),
+                m.getVersion() == 0 ? null : new VersionId(m.getVersion(), m.getForeignId()),
                 m.getNullVersion(),
                 m.getDeleteMarker());
-    }
-
-    private static @Nullable VersionId versionOrNull(long sequence) {
-        return sequence == 0 ? null : new VersionId(sequence);
     }
 }

@@ -32,7 +32,8 @@ public record ObjectVersion(
         int parts,
         @Nullable StoredChecksum checksum,
         ObjectAttributes attributes,
-        int pieces) {
+        int pieces,
+        Provenance provenance) {
     /** A version that wasn't put together of others. */
     public ObjectVersion(
             String key,
@@ -60,7 +61,45 @@ public record ObjectVersion(
                 parts,
                 checksum,
                 attributes,
-                0);
+                0,
+                Provenance.NONE);
+    }
+
+    public ObjectVersion withContent(int otherParts, @Nullable StoredChecksum otherChecksum) {
+        return new ObjectVersion(
+                key,
+                version,
+                nullVersion,
+                latest,
+                deleteMarker,
+                owner,
+                etag,
+                size,
+                modifiedMillis,
+                otherParts,
+                otherChecksum,
+                attributes,
+                pieces,
+                provenance);
+    }
+
+    /** The same version with another owner, attributes and provenance, as another bucket is to have it. */
+    public ObjectVersion with(AccountId otherOwner, ObjectAttributes otherAttributes, Provenance otherProvenance) {
+        return new ObjectVersion(
+                key,
+                version,
+                nullVersion,
+                latest,
+                deleteMarker,
+                otherOwner,
+                etag,
+                size,
+                modifiedMillis,
+                parts,
+                checksum,
+                otherAttributes,
+                pieces,
+                otherProvenance);
     }
 
     public ValueMessages.ObjectVersion toMessage() {
@@ -77,6 +116,9 @@ public record ObjectVersion(
                 .setParts(parts)
                 .setPieces(pieces)
                 .setAttributes(attributes.toMessage());
+        if (!provenance.equals(Provenance.NONE)) {
+            m.setProvenance(provenance.toMessage());
+        }
         if (checksum != null) {
             m.setChecksum(checksum.toMessage());
         }
@@ -84,9 +126,10 @@ public record ObjectVersion(
     }
 
     public static ObjectVersion fromMessage(ValueMessages.ObjectVersion m) {
+        Provenance provenance = m.hasProvenance() ? Provenance.fromMessage(m.getProvenance()) : Provenance.NONE;
         return new ObjectVersion(
                 m.getKey(),
-                new VersionId(m.getVersion()),
+                provenance.id(m.getVersion()),
                 m.getNullVersion(),
                 m.getLatest(),
                 m.getDeleteMarker(),
@@ -97,7 +140,8 @@ public record ObjectVersion(
                 m.getParts(),
                 m.hasChecksum() ? StoredChecksum.fromMessage(m.getChecksum()) : null,
                 ObjectAttributes.fromMessage(m.getAttributes()),
-                m.getPieces());
+                m.getPieces(),
+                provenance);
     }
 
     public static ReplyMessages.VersionEntry entryToMessage(Entry<ObjectVersion> entry) {

@@ -45,7 +45,7 @@ public sealed interface Payload {
     record Shared(PartitionRef partition, String key, io.coffer.common.id.VersionId version, long offset, long length)
             implements Payload {}
 
-    /** A completed upload's parts; only {@code CompleteUpload} makes it. */
+    /** A completed upload's parts; only {@code CompleteUpload} and {@code PutReplica} assemble them. */
     record Assembled(UploadId upload, int parts) implements Payload {}
 
     default ValueMessages.Payload toMessage() {

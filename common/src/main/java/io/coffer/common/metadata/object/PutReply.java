@@ -9,6 +9,7 @@ public record PutReply(VersionId version, boolean nullVersion, long modifiedMill
     public ReplyMessages.PutReply toMessage() {
         return ReplyMessages.PutReply.newBuilder()
                 .setVersion(version.sequence())
+                .setForeignId(version.foreign())
                 .setNullVersion(nullVersion)
                 .setModifiedMillis(modifiedMillis)
                 .build();
@@ -20,6 +21,6 @@ public record PutReply(VersionId version, boolean nullVersion, long modifiedMill
     }
 
     public static PutReply fromMessage(ReplyMessages.PutReply m) {
-        return new PutReply(new VersionId(m.getVersion()), m.getNullVersion(), m.getModifiedMillis());
+        return new PutReply(new VersionId(m.getVersion(), m.getForeignId()), m.getNullVersion(), m.getModifiedMillis());
     }
 }

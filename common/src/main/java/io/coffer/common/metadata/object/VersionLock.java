@@ -48,6 +48,12 @@ public record VersionLock(@Nullable RetentionMode mode, long untilMillis, boolea
         return new VersionLock(mode, untilMillis, other.hold, other.released);
     }
 
+    /** Whether its retention is at least as long and as strict as the other one, or the other one has ended. */
+    public boolean retainsLike(VersionLock other, long nowMillis) {
+        return !other.retains(nowMillis)
+                || (untilMillis >= other.untilMillis && (mode == other.mode || mode == RetentionMode.COMPLIANCE));
+    }
+
     /** Whether its retention lasts at a moment. */
     public boolean retains(long nowMillis) {
         return mode != null && untilMillis > nowMillis;

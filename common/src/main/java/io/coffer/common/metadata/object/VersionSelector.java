@@ -17,10 +17,14 @@ public sealed interface VersionSelector {
     /** The version of this id. */
     record Exact(VersionId version) implements VersionSelector {}
 
+    /** The version that has kept this id from another store. It needs version 6 of the cluster. */
+    record Foreign(String id) implements VersionSelector {}
+
     default ValueMessages.VersionSelector toMessage() {
         ValueMessages.VersionSelector.Builder m = ValueMessages.VersionSelector.newBuilder();
         return switch (this) {
             case Latest() -> m.setLatest(true).build();
+            case Foreign(String id) -> m.setForeign(id).build();
             case Null() -> m.setNullVersion(true).build();
             case Exact(VersionId version) -> m.setExact(version.sequence()).build();
         };
@@ -31,6 +35,7 @@ public sealed interface VersionSelector {
             case LATEST -> VersionSelector.LATEST;
             case NULL_VERSION -> VersionSelector.NULL;
             case EXACT -> new Exact(new VersionId(m.getExact()));
+            case FOREIGN -> new Foreign(m.getForeign());
             case SELECTOR_NOT_SET -> throw new IllegalArgumentException("an empty version selector");
         };
     }

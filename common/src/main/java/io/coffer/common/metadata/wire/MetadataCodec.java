@@ -82,6 +82,8 @@ import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.reclaim.ReclaimReply;
 import io.coffer.common.metadata.reclaim.ReleasedReply;
 import io.coffer.common.metadata.reclaim.UsedVolumesReply;
+import io.coffer.common.metadata.replica.FindSeen;
+import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.rewrite.ConversionCommand;
 import io.coffer.common.metadata.rewrite.ConversionsReply;
 import io.coffer.common.metadata.rewrite.FindRuns;
@@ -223,6 +225,11 @@ public final class MetadataCodec {
             case TRIM_CHANGE_LOG -> ChangeCommand.TrimChangeLog.fromMessage(m.getTrimChangeLog());
             case LIMIT_CHANGE_LOGS ->
                 new ChangeCommand.LimitChangeLogs(m.getLimitChangeLogs().getMaxBytes());
+            case NOTE_PROGRESS -> ChangeCommand.NoteProgress.fromMessage(m.getNoteProgress());
+            case PUT_REPLICA -> ReplicaCommand.PutReplica.fromMessage(m.getPutReplica());
+            case NOTE_RECEIPTS -> ReplicaCommand.NoteReceipts.fromMessage(m.getNoteReceipts());
+            case FORGET_SEEN ->
+                new ReplicaCommand.ForgetSeen(new BucketId(m.getForgetSeen().getBucket()));
             case COMMAND_NOT_SET -> throw new IllegalArgumentException("an unknown or empty command");
         };
     }
@@ -305,6 +312,8 @@ public final class MetadataCodec {
             case LIST_CHANGE_LOGS -> ChangeQuery.ListChangeLogs.fromMessage(m.getListChangeLogs());
             case GET_CHANGE_LOG ->
                 new ChangeQuery.GetChangeLog(new BucketId(m.getGetChangeLog().getBucket()));
+            case READ_PROGRESS -> ChangeQuery.ReadProgress.fromMessage(m.getReadProgress());
+            case FIND_SEEN -> FindSeen.fromMessage(m.getFindSeen());
             case QUERY_NOT_SET -> throw new IllegalArgumentException("an unknown or empty query");
         };
     }
@@ -376,6 +385,7 @@ public final class MetadataCodec {
             case CHANGES -> ChangesPage.fromMessage(m.getChanges());
             case CHANGE_LOGS -> ChangeLogsReply.fromMessage(m.getChangeLogs());
             case CURSOR -> ChangeCursor.fromMessage(m.getCursor());
+            case SEEN -> new FindSeen.Seen(m.getSeen().getVersionsList());
             case REPLY_NOT_SET -> throw new IllegalArgumentException("an unknown or empty reply");
         };
     }

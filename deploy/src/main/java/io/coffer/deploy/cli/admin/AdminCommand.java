@@ -67,6 +67,7 @@ public final class AdminCommand implements Callable<Integer> {
             EventCommand.class,
             InventoryCommand.class,
             RemoteCommand.class,
+            ReplicationCommand.class,
             ListingCommands.Regions.class,
             NodeCommand.Nodes.class,
             NodeCommand.Metaservers.class,

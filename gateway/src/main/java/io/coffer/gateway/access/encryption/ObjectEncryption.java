@@ -24,6 +24,7 @@ import io.coffer.gateway.store.payload.WrappingKey;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -70,17 +71,97 @@ public final class ObjectEncryption {
     /** The same with a setting that takes the place of the bucket's. */
     public WriteEncryption ofOwnWrite(Bucket bucket, @Nullable BucketEncryption set) throws RequestException {
         if (set == null || set.method() == null) {
-            return new WriteEncryption(null, null, null, keys, random);
+            return none();
         }
         if (set.method() != Encryption.Method.MANAGED_KEY) {
             return storeKey();
         }
         MasterKey key = managed(set.key().isEmpty() ? null : set.key());
+        requireServes(key, bucket);
+        return with(key, "", set.bucketKey());
+    }
+
+    /**
+     * Of a replica, which keeps the method of its original, or else gets the bucket's default.
+     *
+     * @param original names its key as this cluster may know it
+     * @param keyRequired whether that key must exist; otherwise the bucket's default key or the built-in one stands in for it
+     * @param sender null for a replica from this cluster
+     */
+    public WriteEncryption ofReplica(
+            Bucket bucket, @Nullable Encryption original, boolean keyRequired, @Nullable Request sender)
+            throws RequestException {
+        if (original == null) {
+            return ofOwnWrite(bucket);
+        }
+        if (original.method() == Encryption.Method.CUSTOMER_KEY) {
+            refuseBlocked(bucket);
+            return new WriteEncryption(original, null, null, keys, random);
+        }
+        if (original.method() == Encryption.Method.STORE_KEY) {
+            return storeKey();
+        }
+        MasterKey key;
+        try {
+            key = managed(original.key());
+        } catch (RequestException e) {
+            if (keyRequired || e.error() != RequestError.KMS_NOT_FOUND) {
+                throw e;
+            }
+            key = managed(of(bucket)
+                    .map(BucketEncryption::key)
+                    .filter(name -> !name.isEmpty())
+                    .orElse(null));
+        }
+        requireServes(key, bucket);
+        if (sender != null) {
+            KmsAction.ENCRYPT.require(sender, key);
+        }
+        return with(key, original.context(), original.bucketKey());
+    }
+
+    /** Of a part of an unencrypted upload. */
+    public WriteEncryption none() {
+        return new WriteEncryption(null, null, null, keys, random);
+    }
+
+    private static void requireServes(MasterKey key, Bucket bucket) throws RequestException {
         if (!key.serves(bucket.owner())) {
             throw new RequestException(
                     RequestError.ACCESS_DENIED, "The key " + key.arn() + " does not serve the bucket's owner.");
         }
-        return with(key, "", set.bucketKey());
+    }
+
+    /** The keys with which the store itself reads a version for the bucket's owner; null if it is not encrypted. */
+    public @Nullable DataKeys ofOwnRead(Bucket bucket, ObjectVersion version) throws RequestException {
+        Encryption encryption = version.attributes().encryption();
+        if (encryption == null) {
+            return null;
+        }
+        if (encryption.method() == Encryption.Method.CUSTOMER_KEY) {
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST,
+                    "The object is encrypted with a customer's key (SSE-C), so only another Coffer can take it.");
+        }
+        if (encryption.method() == Encryption.Method.MANAGED_KEY) {
+            requireServes(keys.kept(encryption.key()), bucket);
+        }
+        return new DataKeys(name -> keys.wrapping(name, encryption.context()));
+    }
+
+    /** The name by which another cluster may know the counterpart of a key: its alias if it has one. */
+    public String portableName(String arn) throws RequestException {
+        String alias = keys.kept(arn).alias();
+        return alias.isEmpty() ? arn : alias;
+    }
+
+    /** AccessDenied unless the sender may decrypt with every key that serves the bucket's owner. */
+    public void requireDecryptAll(Request request, Bucket bucket) throws RequestException {
+        for (MasterKey key : keys.isOffered() ? keys.keys() : List.<MasterKey>of()) {
+            if (key.serves(bucket.owner())) {
+                KmsAction.DECRYPT.require(request, key);
+            }
+        }
     }
 
     /** Of a copy: one with the source's own key has the source's encryption, and may share its bytes. */
@@ -214,7 +295,7 @@ public final class ObjectEncryption {
             return customersKey(encryption, customers);
         }
         if (encryption == null) {
-            return new WriteEncryption(null, null, null, keys, random);
+            return none();
         }
         requireOffered();
         MasterKey key;

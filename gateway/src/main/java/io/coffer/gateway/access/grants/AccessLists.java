@@ -278,6 +278,13 @@ public final class AccessLists {
         }
     }
 
+    /** Whether a replica may bring this list into the bucket. */
+    public boolean takes(Bucket bucket, Switches ofBucket, @Nullable AccessControlList acl) throws RequestException {
+        return count(bucket, ofBucket)
+                && ofBucket.get(Switch.ACL_MODE) == AclMode.FULL
+                && !(acl != null && AclRules.isPublic(acl) && blocks.of(bucket).blockPublicAcls());
+    }
+
     private void requireStorable(Bucket bucket, AccessControlList acl) throws RequestException {
         if (AclRules.isPublic(acl) && blocks.of(bucket).blockPublicAcls()) {
             throw new RequestException(RequestError.ACCESS_DENIED)

@@ -81,14 +81,14 @@ public final class Throttle {
     }
 
     /** Waits for the tokens of bytes. A transfer is never refused. */
-    void awaitBytes(long bytes) throws InterruptedIOException {
+    public void awaitBytes(long bytes) throws InterruptedIOException {
         if (!await(bytes, Long.MAX_VALUE)) {
             throw new InterruptedIOException("interrupted while waiting for a rate limit");
         }
     }
 
     /** The most bytes that a transfer should move at once, so that none of the waiting ones falls silent for long. */
-    int sliceBytes() {
+    public int sliceBytes() {
         return Math.max(MIN_SLICE_BYTES, (int) (tokens.rate() / SLICES_PER_SECOND / (waiting.get() + 1)));
     }
 

@@ -20,6 +20,7 @@ public final class Subresources {
             "annotation",
             "append",
             "attributes",
+            "coffer-replica",
             "compose",
             "cors",
             "delete",

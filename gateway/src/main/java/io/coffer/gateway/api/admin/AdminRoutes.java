@@ -14,6 +14,7 @@ import io.coffer.gateway.api.admin.profile.ProfileRoutes;
 import io.coffer.gateway.api.admin.quota.QuotaRoutes;
 import io.coffer.gateway.api.admin.quota.RateLimitRoutes;
 import io.coffer.gateway.api.admin.remote.RemoteRoutes;
+import io.coffer.gateway.api.admin.remote.ReplicationRoutes;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
@@ -46,6 +47,7 @@ final class AdminRoutes {
         routes.addAll(HostRoutes.of(parts));
         routes.addAll(EventRoutes.of(parts, reach));
         routes.addAll(RemoteRoutes.of(parts, reach));
+        routes.addAll(ReplicationRoutes.of(parts, reach));
         routes.addAll(InspectionRoutes.of(parts, reach));
         routes.addAll(SupportRoutes.of(parts, routes));
         routes.addAll(ClusterRoutes.of(parts));

@@ -108,6 +108,8 @@ final class KnownOperations {
             OBJECT PUT uploadId UploadPart
             BUCKET DELETE force_delete ForceDeleteBucket
             BUCKET GET events ListenBucketNotification
+            BUCKET POST coffer-replica DescribeReplicas
+            OBJECT POST coffer-replica PostReplica
             OBJECT PUT append AppendObject
             OBJECT PUT compose ComposeObject
             """;

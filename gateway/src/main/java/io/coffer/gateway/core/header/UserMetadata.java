@@ -38,7 +38,7 @@ public final class UserMetadata {
         return metadata;
     }
 
-    private static void checkSize(Map<String, String> metadata) throws RequestException {
+    public static void checkSize(Map<String, String> metadata) throws RequestException {
         int size = 0;
         for (Map.Entry<String, String> entry : metadata.entrySet()) {
             size += utf8(entry.getKey()).length + utf8(entry.getValue()).length;
@@ -54,7 +54,7 @@ public final class UserMetadata {
         metadata.forEach((name, value) -> response.add(PREFIX + name, encode(value)));
     }
 
-    private static String decode(String value) {
+    public static String decode(String value) {
         String raw = isAscii(value) ? value : rawText(value);
         return raw.contains("=?") ? EncodedWords.decode(raw) : raw;
     }
@@ -65,7 +65,7 @@ public final class UserMetadata {
         return UriEncoding.utf8(ByteBuffer.wrap(bytes)).orElse(value);
     }
 
-    private static String encode(String value) {
+    public static String encode(String value) {
         return isAscii(value) ? value : EncodedWords.encode(value);
     }
 

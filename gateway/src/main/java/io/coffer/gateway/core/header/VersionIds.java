@@ -41,11 +41,23 @@ public final class VersionIds {
         if (text.equals(NULL)) {
             return VersionSelector.NULL;
         }
+        if (VersionId.isForeign(text)) {
+            return new VersionSelector.Foreign(text);
+        }
         try {
             return new VersionSelector.Exact(VersionId.parse(text));
         } catch (IllegalArgumentException e) {
-            throw RequestException.invalidArgument("Invalid version id specified", PARAMETER, text);
+            throw invalid(text);
         }
+    }
+
+    /** The id by which a client has selected a version. */
+    public static String text(VersionSelector version) {
+        return switch (version) {
+            case VersionSelector.Exact(VersionId id) -> id.toString();
+            case VersionSelector.Foreign(String id) -> id;
+            case VersionSelector.Null(), VersionSelector.Latest() -> NULL;
+        };
     }
 
     public static String text(VersionId version, boolean nullVersion) {
@@ -73,6 +85,10 @@ public final class VersionIds {
     /** Whether a client is told of a version's id. */
     public static boolean isTold(Bucket bucket, boolean nullVersion) {
         return !nullVersion || bucket.versioning() != Versioning.UNVERSIONED;
+    }
+
+    public static RequestException invalid(String text) {
+        return RequestException.invalidArgument("Invalid version id specified", PARAMETER, text);
     }
 
     static RequestException empty() {

@@ -103,7 +103,7 @@ public record LifecycleConfiguration(List<LifecycleRule> rules) {
         return xml.close(ROOT).document();
     }
 
-    private static void write(LifecycleFilter filter, XmlWriter xml) {
+    static void write(LifecycleFilter filter, XmlWriter xml) {
         int predicates = filter.predicates();
         if (predicates == 0) {
             xml.element(LifecycleRuleReader.FILTER, "");

@@ -173,7 +173,7 @@ final class LifecycleRuleReader {
         return all;
     }
 
-    private static LifecycleFilter predicates(XmlElement parent) throws RequestException {
+    static LifecycleFilter predicates(XmlElement parent) throws RequestException {
         long larger = size(parent, LARGER, 0);
         long smaller = size(parent, SMALLER, 1);
         if (smaller != LifecycleFilter.ANY_SIZE && larger >= smaller) {

@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.event;
 
 import io.coffer.common.id.NodeId;
+import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
@@ -9,6 +10,8 @@ import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.feature.event.sender.EventTarget;
 import io.coffer.gateway.feature.event.sender.EventTargets;
 import io.coffer.gateway.feature.event.sender.TargetConnections;
+import io.coffer.gateway.store.change.ChangeDispatcher;
+import io.coffer.gateway.store.change.ChangeLogs;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.GatewayShare;
@@ -31,7 +34,7 @@ public final class BucketEvents implements Measured {
     private final Notifications notifications;
     private final Watches watches;
     private final InstantSource clock;
-    private volatile @Nullable EventDispatcher dispatcher;
+    private volatile @Nullable ChangeDispatcher dispatcher;
 
     public record Parts(
             MetadataService metadata,
@@ -54,7 +57,7 @@ public final class BucketEvents implements Measured {
     }
 
     private void wake() {
-        EventDispatcher started = dispatcher;
+        ChangeDispatcher started = dispatcher;
         if (started != null) {
             started.wake();
         }
@@ -81,25 +84,19 @@ public final class BucketEvents implements Measured {
         connections.send(target, EventJson.test("", "", clock.millis()));
     }
 
-    /** Starts the delivery. A restarted gateway continues its own leases at once. */
+    /** Starts the delivery. */
     public AutoCloseable start(Scheduler scheduler, NodeId self, GatewayShare.Source share) {
         ExecutorService threads = Executors.newThreadPerTaskExecutor(
                 Thread.ofVirtual().name("event-delivery").factory());
-        EventDispatcher started = new EventDispatcher(
-                new DeliveryTurn.Parts(
-                        metadata,
-                        targets,
-                        connections,
-                        counts,
-                        threads,
-                        self.value().getLeastSignificantBits()),
-                logs,
-                share);
+        DeliveryTurn.Parts parts = new DeliveryTurn.Parts(metadata, targets, connections, counts, threads);
+        ChangeDispatcher started =
+                new ChangeDispatcher(JobKind.EVENT_DELIVERY, metadata, logs, new EventConsumers(parts), share, self);
         dispatcher = started;
-        Scheduler.Running job = scheduler.start(started.job());
+        AutoCloseable job = started.start(scheduler);
         return () -> {
-            try (started) {
+            try (connections) {
                 job.close();
+                threads.shutdownNow();
             }
         };
     }

@@ -1,11 +1,8 @@
 package io.coffer.gateway.feature.event;
 
 import io.coffer.common.id.BucketId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.change.ChangeCommand;
 import io.coffer.common.metadata.change.ChangeCursor;
-import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.change.ChangesPage;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.event.sender.EventMessage;
@@ -13,6 +10,7 @@ import io.coffer.gateway.feature.event.sender.EventTarget;
 import io.coffer.gateway.feature.event.sender.EventTargets;
 import io.coffer.gateway.feature.event.sender.TargetConnections;
 import io.coffer.gateway.feature.event.sender.TargetId;
+import io.coffer.gateway.store.change.Turn;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.io.IOException;
 import java.time.Duration;
@@ -42,25 +40,23 @@ final class DeliveryTurn {
     private static final Duration LENGTH = Duration.ofSeconds(5);
 
     private final Parts parts;
-    private final GroupId group;
+    private final Turn turn;
     private final BucketId bucket;
     private final TargetId targetId;
     private final long endNanos = System.nanoTime() + LENGTH.toNanos();
     private final AtomicReference<String> failure = new AtomicReference<>("");
 
-    /** @param holder the name of this gateway in leases */
     record Parts(
             MetadataService metadata,
             EventTargets targets,
             TargetConnections connections,
             EventCounts counts,
-            ExecutorService threads,
-            long holder) {}
+            ExecutorService threads) {}
 
-    DeliveryTurn(Parts parts, GroupId group, BucketId bucket, TargetId targetId) {
+    DeliveryTurn(Parts parts, Turn turn, TargetId targetId) {
         this.parts = parts;
-        this.group = group;
-        this.bucket = bucket;
+        this.turn = turn;
+        this.bucket = turn.bucket();
         this.targetId = targetId;
     }
 
@@ -69,8 +65,7 @@ final class DeliveryTurn {
         ChangeCursor cursor = advance(0);
         long position = cursor.position();
         while (!isOver()) {
-            ChangesPage page =
-                    parts.metadata().query(group, new ChangeQuery.ReadChanges(bucket, targetId.consumer(), position));
+            ChangesPage page = turn.read(position);
             if (page.last() == position) {
                 return;
             }
@@ -93,11 +88,7 @@ final class DeliveryTurn {
     }
 
     private ChangeCursor advance(long position) throws RefusedException, RequestException {
-        return parts.metadata()
-                .submit(
-                        group,
-                        new ChangeCommand.AdvanceCursor(
-                                bucket, targetId.consumer(), parts.holder(), position, failure()));
+        return turn.advance(position, failure());
     }
 
     /** Returns the position up to which the target has acknowledged everything. */

@@ -2,7 +2,6 @@ package io.coffer.gateway.feature.event;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.change.Subscription;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestError;
@@ -13,6 +12,7 @@ import io.coffer.gateway.feature.event.sender.EventTarget;
 import io.coffer.gateway.feature.event.sender.EventTargets;
 import io.coffer.gateway.feature.event.sender.TargetConnections;
 import io.coffer.gateway.feature.event.sender.TargetId;
+import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.object.BucketService;
 import java.io.IOException;
@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /** Reads and changes the notification configurations of buckets, which are stored as subscriptions to their change logs. Thread-safe. */
 public final class Notifications {
@@ -33,8 +32,6 @@ public final class Notifications {
     private final EventTargets targets;
     private final TargetConnections connections;
     private final Runnable changed;
-
-    private record Subscribed(List<Subscription> all) {}
 
     /** @param changed is told when a bucket has a new configuration */
     Notifications(
@@ -62,12 +59,7 @@ public final class Notifications {
     }
 
     private List<Subscription> subscriptions(Bucket bucket) throws RequestException {
-        Subscribed found = documents.find(
-                bucket,
-                DocumentKind.SUBSCRIPTIONS,
-                Subscribed.class,
-                document -> new Subscribed(Subscription.decode(document)));
-        return found == null ? List.of() : found.all();
+        return Subscriptions.of(documents, bucket).all();
     }
 
     private static boolean isOfEvents(Subscription subscription) {
@@ -102,14 +94,8 @@ public final class Notifications {
                     target.id().consumer(),
                     EventRules.of(bucket, rules.getValue()).encode()));
         }
-        buckets.settle(buckets.change(
-                bucket,
-                DocumentKind.SUBSCRIPTIONS,
-                before -> Subscription.encode(Stream.concat(
-                                (before == null ? List.<Subscription>of() : Subscription.decode(before))
-                                        .stream().filter(other -> !isOfEvents(other)),
-                                wanted.stream())
-                        .toList())));
+        new Subscriptions(buckets, documents)
+                .change(bucket, before -> Subscriptions.replace(before, Notifications::isOfEvents, wanted));
         changed.run();
     }
 

@@ -17,6 +17,7 @@ import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.NotificationConfiguration;
 import io.coffer.gateway.feature.event.sender.EventTarget;
+import io.coffer.gateway.store.change.ChangeLogs;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.object.BucketService;

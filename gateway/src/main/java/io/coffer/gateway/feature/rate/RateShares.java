@@ -4,8 +4,10 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Step;
+import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.common.metadata.rate.Rate;
 import io.coffer.common.metadata.rate.RateLimit;
+import io.coffer.common.metadata.rate.Rates;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
@@ -48,6 +50,9 @@ public final class RateShares implements Throttle.Source, Measured {
     private final Peers.Topic<RateCoordinator.UseQuestion, RateCoordinator.Answer> uses;
     private final Map<RateKey, Share> shares = new ConcurrentHashMap<>();
     private final Set<Share> active = ConcurrentHashMap.newKeySet();
+    /** The limits of {@link #ofBandwidth}, by holder. */
+    private final Map<String, RateLimit> bandwidths = new ConcurrentHashMap<>();
+
     private final Semaphore wake = new Semaphore(0);
 
     /** A metaserver has these classes for its admin API, but is no coordinator. */
@@ -109,7 +114,27 @@ public final class RateShares implements Throttle.Source, Measured {
 
     @Override
     public @Nullable Throttle find(String holder, Rate rate) {
-        RateLimit limit = limits.get(holder);
+        return find(limits.get(holder), holder, rate);
+    }
+
+    /** This gateway's part of the bandwidth of a remote; null if that has no limit. Ask again for each slice of a transfer. */
+    public @Nullable Throttle ofBandwidth(String remote, long bytesPerSecond) {
+        String holder = "remote/" + remote;
+        if (bytesPerSecond == 0) {
+            bandwidths.remove(holder);
+            return null;
+        }
+        RateLimit limit = new RateLimit(
+                holder,
+                remote,
+                "",
+                "",
+                new Rates(Map.of(Rate.BYTES_OUT, bytesPerSecond), QuotaLimits.Authority.OPERATOR));
+        bandwidths.put(holder, limit);
+        return find(limit, holder, Rate.BYTES_OUT);
+    }
+
+    private @Nullable Throttle find(@Nullable RateLimit limit, String holder, Rate rate) {
         Long perSecond = limit == null ? null : limit.rates().perSecond().get(rate);
         if (limit == null || perSecond == null) {
             return null;
@@ -153,7 +178,7 @@ public final class RateShares implements Throttle.Source, Measured {
         reportedNanos = now;
         if (now - sweptNanos >= IDLE_ROUND.toNanos()) {
             sweptNanos = now;
-            shares.keySet().removeIf(key -> !limits.containsKey(key.holder()));
+            shares.keySet().removeIf(key -> !limits.containsKey(key.holder()) && !bandwidths.containsKey(key.holder()));
         }
         List<Share> reported = new ArrayList<>();
         List<RateCoordinator.Demand> demands = new ArrayList<>();
@@ -184,7 +209,7 @@ public final class RateShares implements Throttle.Source, Measured {
     /** Null if the limit was removed or is not in use. */
     private RateCoordinator.@Nullable Demand demand(Share share) {
         TokenBucket tokens = share.throttle.tokens();
-        RateLimit limit = limits.get(share.key.holder());
+        RateLimit limit = limits.getOrDefault(share.key.holder(), bandwidths.get(share.key.holder()));
         Long perSecond = limit == null ? null : limit.rates().perSecond().get(share.key.rate());
         if (limit == null || perSecond == null) {
             // This frees the callers that still wait.

@@ -85,6 +85,8 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
 
     private final LongAdder routedCalls = new LongAdder();
 
+    private volatile @Nullable String clusterId;
+
     /** The last cluster version seen. It never decreases. */
     private volatile int version = KnownVersions.FIRST;
 
@@ -206,6 +208,20 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
             }
         }
         return version >= wanted;
+    }
+
+    /** The id of the cluster as text. */
+    public String clusterId() throws RequestException {
+        String known = clusterId;
+        if (known == null) {
+            try {
+                known = String.valueOf(query(new ClusterQuery.GetClusterId()).cluster());
+            } catch (RefusedException e) {
+                throw Refusals.toS3(e);
+            }
+            clusterId = known;
+        }
+        return known;
     }
 
     /** Which of these groups don't answer a read now, each being given a moment. */

@@ -24,6 +24,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.payload.BodyDigests;
 import io.coffer.gateway.store.payload.ObjectBody;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The steps that all writes of bytes share: admission, digests, compression, sealing and the commit. Thread-safe; blocks. */
@@ -190,6 +191,16 @@ final class BodyIngest {
             body.verified().accept(stored.size());
             return commit.run(stored, digests);
         }
+    }
+
+    /** Stores runs under a customer's key as they come. */
+    StoredBody receiveSealed(Target target, ObjectBody body, List<SealedRun> runs)
+            throws RequestException, IOException {
+        if (!runs.stream().allMatch(SealedRun::isValid)
+                || runs.stream().mapToLong(SealedRun::storedLength).sum() != body.length()) {
+            throw new RequestException(RequestError.INVALID_REQUEST, "The encrypted runs do not fit the body.");
+        }
+        return writer.writeSealed(target.bucket(), target.key(), body, runs);
     }
 
     /** Makes the bytes the current version of the object's key. */

@@ -56,6 +56,21 @@ public final class BucketLister {
             @Nullable VersionSelector afterVersion,
             int limit)
             throws RequestException {
+        if (afterVersion != null) {
+            ObjectLookup.requireKnown(metadata, afterVersion);
+        }
+        return versions(bucket, prefix, delimiter, after, afterVersion, limit, false);
+    }
+
+    Page<ObjectVersion> versions(
+            Bucket bucket,
+            String prefix,
+            String delimiter,
+            String after,
+            @Nullable VersionSelector afterVersion,
+            int limit,
+            boolean attributes)
+            throws RequestException {
         return pages(bucket, prefix, after, limit, ObjectVersion::key, asked -> {
             VersionsPage page = metadata.query(
                     asked.group(),
@@ -66,7 +81,7 @@ public final class BucketLister {
                             asked.after(),
                             asked.first() ? afterVersion : null,
                             asked.limit(),
-                            false,
+                            attributes,
                             asked.resume()));
             return new Part<>(page.entries(), page.truncated(), page.resume());
         });

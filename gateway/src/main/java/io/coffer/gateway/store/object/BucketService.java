@@ -251,6 +251,11 @@ public final class BucketService {
         }
     }
 
+    /** The tenant in which the bucket's owner looks names up; empty for none. */
+    public String tenantOf(Bucket bucket) throws RequestException {
+        return buckets.tenantOf(bucket.owner());
+    }
+
     /** The bucket as it is stored by now, past the cache; empty once it is deleted. */
     public Optional<Bucket> find(BucketId id) throws RequestException {
         try {

@@ -20,11 +20,7 @@ public final class ObjectErrors {
         RequestException error = Refusals.toS3(refused);
         return switch (refused.refusal()) {
             case NO_SUCH_KEY -> error.with("Key", key);
-            case NO_SUCH_VERSION ->
-                error.with("Key", key)
-                        .with(
-                                "VersionId",
-                                version instanceof VersionSelector.Exact(var id) ? id.toString() : VersionIds.NULL);
+            case NO_SUCH_VERSION -> error.with("Key", key).with("VersionId", VersionIds.text(version));
             case INVALID_BUCKET_STATE -> noLocks();
             default -> error;
         };

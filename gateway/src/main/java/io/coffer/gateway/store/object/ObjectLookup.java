@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.object;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -13,6 +14,7 @@ import io.coffer.common.metadata.upload.PartsPage;
 import io.coffer.common.metadata.upload.Upload;
 import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +30,15 @@ public final class ObjectLookup {
     /** A version or delete marker, with the location of the bytes in a window. */
     ObjectReply locate(Bucket bucket, String key, VersionSelector version, Window window)
             throws RefusedException, RequestException {
+        requireKnown(metadata, version);
         return metadata.query(bucket, key, partition -> new ObjectQuery.GetObject(partition, key, version, window));
+    }
+
+    /** A metaserver of an earlier release cannot read the id of another store, and no version has one yet. */
+    static void requireKnown(MetadataService metadata, @Nullable VersionSelector version) throws RequestException {
+        if (version instanceof VersionSelector.Foreign(String id) && !metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+            throw VersionIds.invalid(id);
+        }
     }
 
     /** A version or delete marker. NoSuchKey or NoSuchVersion if there is none. */
@@ -75,6 +85,13 @@ public final class ObjectLookup {
 
     /** An upload in progress, or null. */
     public @Nullable Upload findUpload(Bucket bucket, String key, UploadId id) throws RequestException {
+        Upload upload = findAnyUpload(bucket, key, id);
+        return upload == null || upload.attributes().headers().containsKey(Replicas.UPLOAD_HEADER) ? null : upload;
+    }
+
+    /** The same, including the uploads of replicas. */
+    @Nullable
+    Upload findAnyUpload(Bucket bucket, String key, UploadId id) throws RequestException {
         try {
             return metadata.query(bucket, key, partition -> new UploadQuery.GetUpload(partition, key, id))
                     .upload();

@@ -17,6 +17,7 @@ import io.coffer.gateway.store.extent.ExtentReader;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.payload.DataKeys;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,6 +96,12 @@ public final class ObjectReader {
     /** The bytes that {@code found} covers, to be stored again or looked at; close it. */
     SourceBody source(Bucket bucket, String key, ObjectReply found, @Nullable DataKeys keys) {
         return new SourceBody(pieces(bucket, key, found, keys, null), found.length());
+    }
+
+    /** The bytes of exactly these runs, which are not decrypted; close it. */
+    SourceBody stored(ObjectReply runs) {
+        return new SourceBody(
+                new ObjectPieces(runs, _ -> List.of(), new ReadAhead(extents, share), null, null), runs.length());
     }
 
     private ObjectPieces pieces(

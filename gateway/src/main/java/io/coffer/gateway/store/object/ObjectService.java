@@ -59,6 +59,8 @@ public final class ObjectService {
     private final Appender appender;
     private final Copies copies;
     private final MultipartUploads uploads;
+    private final Replicas replicas;
+    private final StoredVersions versions;
 
     /** @param random a source for the calling thread */
     public ObjectService(
@@ -72,6 +74,8 @@ public final class ObjectService {
         this.appender = new Appender(metadata, lookup, ingest);
         this.copies = new Copies(new ObjectCopier(lookup, reader, writer), ingest);
         this.uploads = new MultipartUploads(metadata, lookup, ingest, copies, checksums, random);
+        this.replicas = new Replicas(metadata, ingest, uploads);
+        this.versions = new StoredVersions(metadata, reader);
     }
 
     /** Finds versions, parts and uploads without the checks of {@link #get}. */
@@ -82,6 +86,14 @@ public final class ObjectService {
     /** Lists objects, versions and uploads. */
     public BucketLister list() {
         return lister;
+    }
+
+    public Replicas replicas() {
+        return replicas;
+    }
+
+    public StoredVersions versions() {
+        return versions;
     }
 
     public MultipartUploads uploads() {
@@ -247,6 +259,7 @@ public final class ObjectService {
         Bucket bucket = object.bucket();
         String key = object.key();
         for (ComposeSource source : sources) {
+            ObjectLookup.requireKnown(metadata, source.version());
             requireSamePartition(bucket, key, source.key());
         }
         try {
@@ -321,6 +334,7 @@ public final class ObjectService {
             VersionChange change,
             @Nullable VersionCheck check)
             throws RequestException {
+        ObjectLookup.requireKnown(metadata, target);
         try {
             return metadata.submit(
                     bucket, key, partition -> new ObjectCommand.ChangeVersion(partition, key, target, change));
@@ -334,6 +348,7 @@ public final class ObjectService {
 
     /** Deletes an object or a version. Deleting a missing one succeeds. */
     public DeleteReply delete(Bucket bucket, DeleteTarget target) throws RequestException {
+        ObjectLookup.requireKnown(metadata, target.version());
         try {
             DeleteReply reply = metadata.submit(
                     bucket,
@@ -360,6 +375,7 @@ public final class ObjectService {
     public List<DeleteReply> deleteAll(Bucket bucket, List<DeleteTarget> targets) throws RequestException {
         Map<Partition, List<Integer>> byPartition = new LinkedHashMap<>();
         for (int i = 0; i < targets.size(); i++) {
+            ObjectLookup.requireKnown(metadata, targets.get(i).version());
             byPartition
                     .computeIfAbsent(
                             MetadataService.partitionOf(bucket, targets.get(i).key()), _ -> new ArrayList<>())

@@ -23,11 +23,13 @@ import io.coffer.gateway.store.payload.SealedLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -184,24 +186,39 @@ public final class ObjectWriter {
             @Nullable BodySealer sealer,
             boolean compress)
             throws RequestException, IOException {
-        long length = body.length();
+        return extents(bucket, key, body.length(), sealer, extents -> {
+            try (BodyCutter cutter = new BodyCutter(extents, body.length(), compress ? compressor : null)) {
+                for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
+                    digests.accept(piece.duplicate());
+                    cutter.write(piece);
+                }
+                if (body.mayBeShorter()) {
+                    cutter.endEarly();
+                }
+                extents.awaitAllBut(0);
+                return extents.slices();
+            }
+        });
+    }
+
+    /** Writes a body into extents, and returns its runs once they are durable. */
+    @FunctionalInterface
+    private interface Filling {
+        List<ExtentSlice> of(ExtentSequence extents) throws RequestException, ChunkException, IOException;
+    }
+
+    private StoredBody extents(Bucket bucket, String key, long length, @Nullable BodySealer sealer, Filling filling)
+            throws RequestException, IOException {
         GroupId owner = MetadataService.partitionOf(bucket, key).group();
         ExtentSequence extents =
                 new ExtentSequence(placer, reader, policyOf(bucket), owner, settings.extentLimit(), sealer);
         boolean done = false;
-        try (extents;
-                BodyCutter cutter = new BodyCutter(extents, length, compress ? compressor : null)) {
-            for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
-                digests.accept(piece.duplicate());
-                cutter.write(piece);
-            }
-            if (body.mayBeShorter()) {
-                cutter.endEarly();
-            }
-            extents.awaitAllBut(0);
-            Payload payload = payload(extents.slices());
+        try (extents) {
+            List<ExtentSlice> slices = filling.of(extents);
+            Payload payload = payload(slices);
             done = true;
-            return new StoredBody(cutter.written(), payload, extents::discard, sealer);
+            return new StoredBody(
+                    slices.stream().mapToLong(ExtentSlice::length).sum(), payload, extents::discard, sealer);
         } catch (ChunkException e) {
             LOG.warn("a write of {} bytes to bucket {} failed: {}", length, bucket.qualifiedName(), e.getMessage());
             // SDKs come back for SlowDown by themselves; for a full disk somebody has to do something.
@@ -212,6 +229,27 @@ public final class ObjectWriter {
                 extents.discard();
             }
         }
+    }
+
+    /** Stores runs that are encrypted already, each in an extent of its own. The body has their stored bytes, one run after the other. */
+    StoredBody writeSealed(Bucket bucket, String key, ObjectBody body, List<SealedRun> runs)
+            throws RequestException, IOException {
+        return extents(bucket, key, body.length(), null, extents -> {
+            Iterator<SealedRun> next = runs.iterator();
+            for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
+                while (piece.hasRemaining()) {
+                    if (!extents.isOpen()) {
+                        extents.open(next.next().storedLength());
+                    }
+                    extents.append(piece);
+                }
+            }
+            extents.awaitAllBut(0);
+            List<ExtentSlice> stored = extents.slices();
+            return IntStream.range(0, runs.size())
+                    .mapToObj(i -> runs.get(i).in(stored.get(i)))
+                    .toList();
+        });
     }
 
     private Payload payload(List<ExtentSlice> slices) {

@@ -13,10 +13,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.HttpExecuteResponse;
 import software.amazon.awssdk.http.SdkHttpClient;
@@ -31,6 +33,8 @@ import software.amazon.awssdk.utils.DateUtils;
 public final class RemoteClient implements AutoCloseable {
     private static final int MAX_ANSWER_BYTES = 64 << 20;
     private static final AwsV4HttpSigner SIGNER = AwsV4HttpSigner.create();
+
+    private static final ScopedValue<UnaryOperator<InputStream>> SENT = ScopedValue.newInstance();
 
     private final Remote remote;
     private final URI endpoint;
@@ -60,7 +64,7 @@ public final class RemoteClient implements AutoCloseable {
         this.remote = remote;
         endpoint = remote.uri();
         credentials = AwsBasicCredentials.create(remote.accessKey(), secretKey);
-        connections = S3Clients.connections(guard, remote.trust()).build();
+        connections = new Watched(S3Clients.connections(guard, remote.trust()).build());
         s3 = S3Clients.builder(connections, endpoint, remote.region(), credentials)
                 .forcePathStyle(!remote.virtualHosts())
                 .build();
@@ -79,6 +83,31 @@ public final class RemoteClient implements AutoCloseable {
         } catch (SdkException | IOException | UncheckedIOException | IllegalStateException e) {
             // The pool throws the last of these once the remote was defined anew.
             throw RemoteException.of(e);
+        }
+    }
+
+    /** The same with a filter for the bodies on their way to the network. The SDK may read a body more often than it sends it. */
+    public <T> T call(UnaryOperator<InputStream> sent, Call<T> call) throws RemoteException {
+        return ScopedValue.where(SENT, sent).call(() -> call(call));
+    }
+
+    private record Watched(SdkHttpClient pool) implements SdkHttpClient {
+        @Override
+        public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
+            if (!SENT.isBound() || request.contentStreamProvider().isEmpty()) {
+                return pool.prepareRequest(request);
+            }
+            UnaryOperator<InputStream> filter = SENT.get();
+            return pool.prepareRequest(HttpExecuteRequest.builder()
+                    .request(request.httpRequest())
+                    .contentStreamProvider(() ->
+                            filter.apply(request.contentStreamProvider().get().newStream()))
+                    .build());
+        }
+
+        @Override
+        public void close() {
+            pool.close();
         }
     }
 

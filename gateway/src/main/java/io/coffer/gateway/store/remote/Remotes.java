@@ -63,6 +63,12 @@ public final class Remotes implements AutoCloseable {
         return found.isPresent() ? found : named(all(), name);
     }
 
+    /** The bandwidth of a remote as this gateway has last read it, which costs no call; 0 for no limit. */
+    public long knownBandwidth(String name) {
+        RemoteClient known = clients.get(name);
+        return known == null ? 0 : known.remote().bytesPerSecond();
+    }
+
     private static Optional<Remote> named(List<Remote> remotes, String name) {
         return remotes.stream().filter(remote -> remote.name().equals(name)).findFirst();
     }

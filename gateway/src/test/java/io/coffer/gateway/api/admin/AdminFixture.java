@@ -66,9 +66,13 @@ import io.coffer.gateway.feature.quota.QuotaSurvey;
 import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.feature.rate.RateLimits;
 import io.coffer.gateway.feature.rate.RateShares;
+import io.coffer.gateway.feature.replication.Replications;
+import io.coffer.gateway.feature.replication.link.Site;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.usage.UsageReports;
 import io.coffer.gateway.feature.verify.Verifier;
+import io.coffer.gateway.store.change.ChangeLogs;
+import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.gateway.store.extent.ChunkPlaces;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.kms.RootKeys;
@@ -173,6 +177,21 @@ abstract class AdminFixture {
     final Remotes remotes =
             new Remotes(metadata, new Sealer(new byte[32], new SecureRandom()), Outbound.DEFAULT.tenants());
 
+    private final BucketService buckets = new BucketService(metadata, new BucketCache(metadata, clock));
+    final Replications replications = new Replications(
+            new Site(
+                    metadata,
+                    objects,
+                    new Subscriptions(buckets, new BucketDocuments(metadata, new BucketCache(metadata, clock))),
+                    null,
+                    null,
+                    null,
+                    profiles,
+                    remotes),
+            new ChangeLogs(metadata, new ClusterMapCache(metadata, clock), buckets),
+            (_, _) -> null,
+            () -> random);
+
     final AdminService service = new AdminService(new AdminParts(
             new RequestIds(clock, () -> random),
             new Authenticator(
@@ -259,6 +278,7 @@ abstract class AdminFixture {
                     clock,
                     new SecureRandom())),
             remotes,
+            replications,
             () -> notReady,
             () -> copied,
             () -> "coffer_up 1\n",

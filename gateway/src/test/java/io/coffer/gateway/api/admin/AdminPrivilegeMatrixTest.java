@@ -264,6 +264,12 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FTAL      PUT accounts/lab/event-targets/t {'url':'https://hooks.example.org/'}
             FTAL      DELETE accounts/lab/event-targets/t
             FTAL      POST accounts/lab/event-targets/t/test
+            FOR       GET replication
+            FORTAL    GET buckets/lab-data/replication
+            F         PUT buckets/lab-data/replication {'destination':'r/b'}
+            FTAL      POST buckets/lab-data/replication/stop {}
+            FOTAL     POST buckets/lab-data/replication/resync {}
+            FOTAL     POST buckets/lab-data/replication/verify {}
             FOR       GET remotes
             F         PUT remotes/r {}
             F         DELETE remotes/r

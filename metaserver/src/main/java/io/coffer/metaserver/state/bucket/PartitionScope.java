@@ -47,6 +47,16 @@ public final class PartitionScope {
         return new PartitionScope(tx, stamp, partition, Origin.UNKNOWN);
     }
 
+    /** Returns the scope of the same partition, whose writes allow for replicas from now on. */
+    public PartitionScope logging() {
+        if (partition.logged()) {
+            return this;
+        }
+        StoredPartition logged = partition.withLogged(true);
+        tx.put(BucketRows.PARTITIONS, Keys.partition(partition.partition().id()), logged);
+        return new PartitionScope(tx, stamp, logged, origin);
+    }
+
     public void checkKey(String key) throws RefusedException {
         int bytes = Keys.utf8(key).length;
         if (bytes == 0 || bytes > StateLimits.MAX_KEY_BYTES) {

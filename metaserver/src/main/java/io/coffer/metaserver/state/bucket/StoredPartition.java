@@ -12,7 +12,7 @@ import io.coffer.proto.metadata.RowMessages;
  * @param uploadsAfter uploads with a lower sequence were aborted when the partition was closed
  * @param settings of the bucket, as far as the partition was told
  * @param endedPurge the start time of the last purge that has reopened it, or 0
- * @param logged whether it has ever had subscriptions, without which a write need not look for a change log
+ * @param logged whether it has ever had subscriptions or replicas, without which a write need not look for a change log or a newer version
  */
 public record StoredPartition(
         BucketId bucket,

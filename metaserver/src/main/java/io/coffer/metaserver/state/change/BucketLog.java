@@ -78,6 +78,21 @@ public final class BucketLog {
         }
     }
 
+    /** The sequence of a new version of the bucket, from {@code least} on. In a {@link Subscription#lane}, no sequence is given out twice. */
+    public static long nextVersion(Transaction tx, BucketId bucket, long least) {
+        ChangeMessages.ChangeLogRow log = tx.get(ChangeRows.LOGS, ChangeRows.log(bucket));
+        if (log == null || log.getLane() == 0) {
+            return least;
+        }
+        long from = Math.max(least, log.getLastVersion() + 1);
+        long sequence = from + Math.floorMod(log.getLane() - from, Subscription.LANES);
+        tx.put(
+                ChangeRows.LOGS,
+                ChangeRows.log(bucket),
+                log.toBuilder().setLastVersion(sequence).build());
+        return sequence;
+    }
+
     /** Notes that the bucket's partition was closed or reopened. */
     public static void setClosed(Transaction tx, Stamp stamp, BucketId bucket, boolean closed) {
         BucketLog log = new BucketLog(tx, bucket);
@@ -113,7 +128,11 @@ public final class BucketLog {
 
     /** Replaces the consumers that have a subscription. Waiting entries keep the definitions under which they were written. */
     void subscribe(Transaction tx, long revision, List<Subscription> subscriptions) {
-        row.setRevision(revision);
+        row.setRevision(revision)
+                .setLane(subscriptions.stream()
+                        .mapToInt(Subscription::lane)
+                        .max()
+                        .orElse(0));
         Map<String, ChangeCursor> before = new TreeMap<>(cursors);
         cursors.values().removeIf(cursor -> !cursor.watch());
         boolean mayKeep = last() > trimmed()
@@ -123,8 +142,10 @@ public final class BucketLog {
         for (Subscription subscription : subscriptions) {
             String consumer = subscription.consumer();
             ChangeCursor cursor = before.getOrDefault(consumer, ChangeCursor.at(consumer, false, last()));
-            cursors.put(consumer, cursor);
             ByteBuffer replaced = tx.get(ChangeRows.DEFINITIONS, ChangeRows.definition(bucket, consumer));
+            cursors.put(
+                    consumer,
+                    subscription.scans() && !subscription.definition().equals(replaced) ? cursor.wokenAt(1) : cursor);
             if (mayKeep
                     && cursor.position() < last()
                     && replaced != null
@@ -137,6 +158,7 @@ public final class BucketLog {
         before.keySet().removeAll(cursors.keySet());
         for (String removed : before.keySet()) {
             tx.delete(ChangeRows.DEFINITIONS, ChangeRows.definition(bucket, removed));
+            tx.delete(ChangeRows.DEFINITIONS, ChangeRows.progress(bucket, removed));
             row.getRedefinedList()
                     .forEach(end -> tx.delete(ChangeRows.DEFINITIONS, ChangeRows.definition(bucket, removed, end)));
         }
@@ -256,17 +278,25 @@ public final class BucketLog {
     }
 
     private void schedule(Stamp stamp, boolean tended) {
-        List<ChangeCursor> behind =
-                cursors.values().stream().filter(this::isBehind).toList();
-        if (!behind.isEmpty()) {
-            row.setDueMillis(
-                    behind.stream().mapToLong(ChangeCursor::retryMillis).min().orElseThrow());
-        } else if (acknowledged() > trimmed()) {
-            row.setDueMillis(0);
-        } else if (cursors.values().stream().noneMatch(cursor -> cursor.watch() || isClosed())) {
+        long due = cursors.values().stream()
+                .mapToLong(cursor -> cursor.dueMillis(isBehind(cursor)))
+                .min()
+                .orElse(Long.MAX_VALUE);
+        if (cursors.values().stream().noneMatch(this::isBehind)) {
+            if (acknowledged() > trimmed()) {
+                due = 0;
+            } else if (cursors.values().stream().anyMatch(cursor -> cursor.watch() || isClosed())) {
+                due = Math.min(
+                        due,
+                        tended || !row.hasDueMillis()
+                                ? stamp.nowMillis() + TRIM_PERIOD.toMillis()
+                                : row.getDueMillis());
+            }
+        }
+        if (due == Long.MAX_VALUE) {
             row.clearDueMillis();
-        } else if (tended || !row.hasDueMillis()) {
-            row.setDueMillis(stamp.nowMillis() + TRIM_PERIOD.toMillis());
+        } else {
+            row.setDueMillis(due);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.BucketDocumentReply;
 import io.coffer.common.metadata.change.ChangeCursor;
 import io.coffer.common.metadata.change.ChangeLogsReply;
 import io.coffer.common.metadata.change.ChangeQuery;
@@ -16,6 +17,7 @@ import io.coffer.metaserver.store.ScalarRows;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Answers the queries about change logs. */
 public final class ChangeQueries {
@@ -28,6 +30,11 @@ public final class ChangeQueries {
     public static Reply answer(Reader rows, ChangeQuery<?> query) throws RefusedException {
         return switch (query) {
             case ChangeQuery.ReadChanges q -> read(rows, q);
+            case ChangeQuery.ReadProgress(BucketId bucket, String consumer) ->
+                new BucketDocumentReply(
+                        0,
+                        Objects.requireNonNullElse(
+                                rows.get(ChangeRows.DEFINITIONS, ChangeRows.progress(bucket, consumer)), EMPTY));
             case ChangeQuery.ListChangeLogs q -> list(rows, q);
             case ChangeQuery.GetChangeLog(BucketId bucket) ->
                 new ChangeLogsReply(BucketLog.totals(rows), List.of(state(rows, bucket)), EMPTY);

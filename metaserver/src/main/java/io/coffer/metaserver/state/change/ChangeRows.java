@@ -27,7 +27,14 @@ final class ChangeRows {
     private static final byte ENTRIES_PART = 13;
     private static final byte EARLIER_DEFINITIONS_PART = 14;
 
+    private static final byte PROGRESS_PART = 15;
+
     private ChangeRows() {}
+
+    /** A row of {@link #DEFINITIONS} with the progress that a consumer has noted. */
+    static byte[] progress(BucketId bucket, String consumer) {
+        return row(PROGRESS_PART, bucket.value(), Keys.utf8(consumer));
+    }
 
     static byte[] totals() {
         return new byte[] {TOTALS_PART};

@@ -24,6 +24,7 @@ public final class ChangeRules {
         return switch (command) {
             case ChangeCommand.SetSubscriptions c -> subscribe(tx, stamp, c);
             case ChangeCommand.AdvanceCursor c -> advance(tx, stamp, c);
+            case ChangeCommand.NoteProgress c -> note(tx, stamp, c);
             case ChangeCommand.WatchChanges c -> watch(tx, stamp, c);
             case ChangeCommand.TrimChangeLog c -> trim(tx, stamp, c);
             case ChangeCommand.LimitChangeLogs(long maxBytes) -> {
@@ -50,16 +51,36 @@ public final class ChangeRules {
         return Reply.DONE;
     }
 
-    private static Reply advance(Transaction tx, Stamp stamp, ChangeCommand.AdvanceCursor c) throws RefusedException {
-        BucketLog log = new BucketLog(tx, c.bucket());
-        ChangeCursor cursor = log.cursors().get(c.consumer());
+    private static ChangeCursor held(BucketLog log, Stamp stamp, String consumer, long holder) throws RefusedException {
+        ChangeCursor cursor = log.cursors().get(consumer);
         if (cursor == null || cursor.watch()) {
             throw new RefusedException(Refusal.NO_SUCH_ENTITY);
         }
-        long now = stamp.nowMillis();
-        if (cursor.holder() != c.holder() && now < cursor.leaseMillis()) {
+        if (cursor.holder() != holder && stamp.nowMillis() < cursor.leaseMillis()) {
             throw new RefusedException(Refusal.STALE_EPOCH, "another gateway holds the cursor");
         }
+        return cursor;
+    }
+
+    private static Reply note(Transaction tx, Stamp stamp, ChangeCommand.NoteProgress c) throws RefusedException {
+        BucketLog log = new BucketLog(tx, c.bucket());
+        ChangeCursor cursor = held(log, stamp, c.consumer(), c.holder());
+        if (c.progress().remaining() > StateLimits.MAX_DOCUMENT_BYTES) {
+            throw new RefusedException(
+                    Refusal.INVALID_ARGUMENT, "a progress of " + c.progress().remaining() + " bytes");
+        }
+        tx.put(ChangeRows.DEFINITIONS, ChangeRows.progress(c.bucket(), c.consumer()), c.progress());
+        boolean current = log.isClosed()
+                || log.definitionAfter(c.consumer(), log.last()).definition().hashCode() == c.definitionHash();
+        long wake = !current ? 1 : c.wakeAfterMillis() < 0 ? 0 : stamp.nowMillis() + c.wakeAfterMillis();
+        store(tx, stamp, log, cursor.recovered().wokenAt(wake));
+        return Reply.DONE;
+    }
+
+    private static Reply advance(Transaction tx, Stamp stamp, ChangeCommand.AdvanceCursor c) throws RefusedException {
+        BucketLog log = new BucketLog(tx, c.bucket());
+        ChangeCursor cursor = held(log, stamp, c.consumer(), c.holder());
+        long now = stamp.nowMillis();
         long position = Math.clamp(c.position(), cursor.position(), log.last());
         boolean advanced = position > cursor.position();
         boolean failed = !c.failure().isEmpty();
@@ -79,7 +100,8 @@ public final class ChangeRules {
                         advanced ? now : cursor.deliveredMillis(),
                         earlierFailures + (failed ? 1 : 0),
                         failed || advanced ? c.failure() : cursor.failure(),
-                        failed ? now + pause : 0));
+                        failed ? now + pause : 0,
+                        cursor.wakeMillis()));
     }
 
     private static Reply watch(Transaction tx, Stamp stamp, ChangeCommand.WatchChanges c) throws RefusedException {
@@ -108,6 +130,7 @@ public final class ChangeRules {
                         0,
                         0,
                         "",
+                        0,
                         0));
     }
 
@@ -123,7 +146,10 @@ public final class ChangeRules {
         if (log.revision() == 0) {
             return Reply.DONE;
         }
-        if (c.bucketGone() && log.isClosed() && log.cursors().values().stream().noneMatch(log::isBehind)) {
+        if (c.bucketGone()
+                && log.isClosed()
+                && log.cursors().values().stream()
+                        .noneMatch(cursor -> log.isBehind(cursor) || cursor.wakeMillis() != 0)) {
             log.subscribe(tx, Long.MAX_VALUE, List.of());
         }
         log.trim(tx, stamp);

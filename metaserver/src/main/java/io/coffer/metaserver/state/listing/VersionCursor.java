@@ -123,6 +123,10 @@ final class VersionCursor implements LineCursor<ObjectVersion> {
                 StoredVersion found = current != null && current.nullVersion() ? current : versions.otherNull();
                 yield found == null ? Long.MAX_VALUE : found.sequence();
             }
+            case VersionSelector.Foreign _ -> {
+                VersionReader.Found found = versions.find(version);
+                yield found == null ? Long.MAX_VALUE : found.version().sequence();
+            }
             case VersionSelector.Latest() -> Long.MAX_VALUE;
         };
     }

@@ -56,7 +56,8 @@ final class AppendRules {
         // Of a payload of its own a command never makes anything but runs.
         Content.Runs added = (Content.Runs) contents.take(scope, c.payload(), c.size(), false);
         Revisits.noteWrite(scope, c.partition(), c.key(), c.payload());
-        StoredVersion version = current == null ? first(scope, c, added) : longer(scope, c, current, added);
+        StoredVersion version =
+                current == null ? first(scope, versions, c, added) : longer(scope, versions, c, current, added);
         versions.add(version, ObjectChange.Kind.OBJECT_PUT);
         return new CompleteReply(
                 version.id(),
@@ -67,9 +68,10 @@ final class AppendRules {
                 version.checksum());
     }
 
-    private static StoredVersion first(PartitionScope scope, AppendObject c, Content added) throws RefusedException {
+    private static StoredVersion first(PartitionScope scope, KeyVersions versions, AppendObject c, Content added)
+            throws RefusedException {
         return new StoredVersion(
-                scope.stamp().tick(),
+                versions.nextSequence(),
                 scope.versioning(c.versioning()) != Versioning.ENABLED,
                 false,
                 c.owner(),
@@ -81,7 +83,8 @@ final class AppendRules {
                 added);
     }
 
-    private static StoredVersion longer(PartitionScope scope, AppendObject c, StoredVersion current, Content.Runs added)
+    private static StoredVersion longer(
+            PartitionScope scope, KeyVersions versions, AppendObject c, StoredVersion current, Content.Runs added)
             throws RefusedException {
         requireFitting(c, current);
         int parts = ChainRules.parts(current) + 1;
@@ -92,7 +95,7 @@ final class AppendRules {
             throw new RefusedException(Refusal.ENTITY_TOO_LARGE);
         }
         return new StoredVersion(
-                scope.stamp().tick(),
+                versions.nextSequence(),
                 scope.versioning(c.versioning()) != Versioning.ENABLED,
                 false,
                 current.owner(),

@@ -31,7 +31,7 @@ public final class ChainRules {
     static int parts(StoredVersion version) {
         return switch (version.content()) {
             case Content.Chain chain -> chain.parts();
-            case Content.Assembly assembly -> version.parts();
+            case Content.Assembly assembly -> Math.max(1, version.parts());
             case Content.Runs runs -> runs.runs().isEmpty() ? 0 : 1;
         };
     }
@@ -39,14 +39,14 @@ public final class ChainRules {
     /** A version's bytes and more behind them. The chain it ends goes on; of one that goes on already, the pieces are shared. */
     static Content.Chain append(PartitionScope scope, StoredVersion version, Content.Runs added, int parts)
             throws RefusedException {
-        return from(scope, version.content()).add(added, added.length()).build(parts);
+        return from(scope, version.sharedContent()).add(added, added.length()).build(parts);
     }
 
     /** The bytes of several versions, in order; of one version the same one may follow. */
     static Content compose(PartitionScope scope, List<StoredVersion> sources, int parts) throws RefusedException {
-        Builder builder = from(scope, sources.getFirst().content());
+        Builder builder = from(scope, sources.getFirst().sharedContent());
         for (StoredVersion source : sources.subList(1, sources.size())) {
-            builder.share(source.content());
+            builder.share(source.sharedContent());
         }
         return builder.end == 0 ? Content.EMPTY : builder.build(parts);
     }

@@ -38,7 +38,7 @@ final class ComposeRules {
             Revisits.noteMove(scope, source.key(), c.key());
         }
         StoredVersion version = new StoredVersion(
-                stamp.tick(),
+                versions.nextSequence(),
                 scope.versioning(c.versioning()) != Versioning.ENABLED,
                 false,
                 c.owner(),

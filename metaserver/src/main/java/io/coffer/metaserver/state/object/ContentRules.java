@@ -132,18 +132,24 @@ public final class ContentRules {
         }
     }
 
-    private static Content share(PartitionScope scope, Payload.Shared shared, boolean whole) throws RefusedException {
+    /** The version whose bytes a payload shares. */
+    static StoredVersion source(PartitionScope scope, Payload.Shared shared) throws RefusedException {
         PartitionScope from = PartitionScope.enter(scope.tx(), scope.stamp(), shared.partition(), shared.key());
         StoredVersion source = new KeyVersions(from, shared.key()).find(new VersionSelector.Exact(shared.version()));
         if (source == null || source.deleteMarker()) {
             throw new RefusedException(Refusal.SOURCE_CHANGED);
         }
+        return source;
+    }
+
+    private static Content share(PartitionScope scope, Payload.Shared shared, boolean whole) throws RefusedException {
+        StoredVersion source = source(scope, shared);
         if (shared.offset() < 0 || shared.length() < 0 || shared.offset() > source.size() - shared.length()) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "the source has " + source.size() + " bytes");
         }
         return whole && shared.length() == source.size()
-                ? share(scope, source.content())
-                : shareRuns(scope, source.content(), shared.offset(), shared.length());
+                ? share(scope, source.sharedContent())
+                : shareRuns(scope, source.sharedContent(), shared.offset(), shared.length());
     }
 
     /** All of it once more. */
@@ -242,7 +248,12 @@ public final class ContentRules {
                 stamp.nowMillis() + StateLimits.RETIRE_GRACE.toMillis());
     }
 
-    private static void retire(Transaction tx, long id, Retired retired, long dueMillis) {
+    private static void retire(Transaction tx, long wanted, Retired retired, long dueMillis) {
+        // Replicas have the sequences of other groups, so the number may be taken.
+        long id = wanted;
+        while (tx.get(ContentRows.RETIRED, Keys.number(id)) != null) {
+            id++;
+        }
         tx.put(ContentRows.RETIRED, Keys.number(id), retired);
         ReclaimQueue.add(tx, new ReleaseTask.RetiredContent(id), dueMillis);
     }

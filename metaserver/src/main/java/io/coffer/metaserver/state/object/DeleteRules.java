@@ -85,8 +85,7 @@ final class DeleteRules {
             }
             return NOTHING;
         }
-        StoredVersion marker =
-                StoredVersion.deleteMarker(scope.stamp().tick(), versioning != Versioning.ENABLED, owner);
+        StoredVersion marker = versions.newMarker(versioning != Versioning.ENABLED, owner);
         versions.add(marker, ObjectChange.Kind.MARKER_ADDED);
         return new DeleteReply(null, marker.id(), marker.nullVersion(), true);
     }

@@ -1,7 +1,9 @@
 package io.coffer.metaserver.state.object;
 
+import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.bucket.Revisits;
@@ -64,6 +66,7 @@ public final class KeyVersions {
     private static boolean selects(VersionSelector selector, StoredVersion version) {
         return switch (selector) {
             case VersionSelector.Latest() -> true;
+            case VersionSelector.Foreign(String id) -> id.equals(version.id().foreign());
             case VersionSelector.Null() -> version.nullVersion();
             case VersionSelector.Exact(var id) -> id.sequence() == version.sequence();
         };
@@ -84,6 +87,43 @@ public final class KeyVersions {
 
     private @Nullable StoredVersion newestMarker() {
         return hasOthers() ? reader.newestMarker() : null;
+    }
+
+    /** The sequence of a new version. A replica may be ahead of this group's clock, and the new version must be newer nevertheless. */
+    public long nextSequence() {
+        long tick = scope.stamp().tick();
+        if (!scope.partition().logged()) {
+            return tick;
+        }
+        StoredVersion newest = newest();
+        return BucketLog.nextVersion(tx, scope.bucket(), newest == null ? tick : Math.max(tick, newest.sequence() + 1));
+    }
+
+    /** A delete marker with the next sequence. */
+    StoredVersion newMarker(boolean nullVersion, AccountId owner) {
+        StoredVersion marker = StoredVersion.deleteMarker(nextSequence(), nullVersion, owner);
+        return cause == ObjectChange.Cause.BY_LIFECYCLE && scope.partition().logged()
+                ? marker.withProvenance(Provenance.of(Provenance.Source.EXPIRATION, ""))
+                : marker;
+    }
+
+    /** Puts a version from another store into its place. Its sequence is free, and it is a null version only if the key has no other. */
+    void insert(StoredVersion version) throws RefusedException {
+        ObjectChange.Kind kind = version.deleteMarker() ? ObjectChange.Kind.MARKER_ADDED : ObjectChange.Kind.OBJECT_PUT;
+        StoredVersion newest = newest();
+        if (newest == null || newest.sequence() < version.sequence()) {
+            add(version, kind);
+        } else {
+            putOther(version);
+            scope.count(usage -> usage.plusVersion(version.deleteMarker(), version.size(), 1));
+            log(kind, version);
+        }
+        if (!version.id().foreign().isEmpty()) {
+            tx.put(
+                    ObjectRows.NULL_VERSIONS,
+                    ObjectRows.foreignId(reader.objectRow(), version.id().foreign()),
+                    version.sequence());
+        }
     }
 
     /** Makes a version the newest. A null version takes the place of the null version before it, wherever that was. */
@@ -139,10 +179,15 @@ public final class KeyVersions {
     }
 
     /** Stores a version that {@link #find} returned with other attributes. */
-    void replace(StoredVersion before, StoredVersion after, ObjectChange.Kind kind) {
+    void replace(StoredVersion after, ObjectChange.Kind kind) {
         log(kind, after);
+        store(after);
+    }
+
+    /** The same for a change that clients do not see. */
+    void store(StoredVersion after) {
         StoredVersion current = current();
-        if (current != null && current.sequence() == before.sequence()) {
+        if (current != null && current.sequence() == after.sequence()) {
             tx.put(ObjectRows.OBJECTS, reader.objectRow(), after);
         } else {
             tx.put(ObjectRows.VERSIONS, reader.versionRow(after.sequence()), after);
@@ -178,7 +223,7 @@ public final class KeyVersions {
     private void removeCurrent(StoredVersion current) {
         tx.delete(ObjectRows.OBJECTS, reader.objectRow());
         scope.count(usage -> usage.plusObject(current.size(), -1));
-        ContentRules.retire(scope, key, current);
+        retire(current);
     }
 
     private void removeOtherNull() throws RefusedException {
@@ -192,6 +237,15 @@ public final class KeyVersions {
     private void removeOther(StoredVersion version) {
         deleteOther(version);
         scope.count(usage -> usage.plusVersion(version.deleteMarker(), version.size(), -1));
+        retire(version);
+    }
+
+    private void retire(StoredVersion version) {
+        if (!version.id().foreign().isEmpty()) {
+            tx.delete(
+                    ObjectRows.NULL_VERSIONS,
+                    ObjectRows.foreignId(reader.objectRow(), version.id().foreign()));
+        }
         ContentRules.retire(scope, key, version);
     }
 

@@ -64,7 +64,7 @@ public final class ObjectQueries {
                 version.toObjectVersion(q.key(), found.latest()),
                 bytes.offset(),
                 bytes.length(),
-                runs(reader, version.content(), bytes),
+                version.provenance().absent() ? List.of() : runs(reader, version.content(), bytes),
                 bytes.part());
     }
 
@@ -106,7 +106,7 @@ public final class ObjectQueries {
     }
 
     private static Bytes part(Reader reader, StoredVersion version, int number) throws RefusedException {
-        if (version.content() instanceof Content.Assembly assembly) {
+        if (version.parts() > 0 && version.content() instanceof Content.Assembly assembly) {
             PartLayout.Placed part = ContentReader.assembly(reader, assembly.upload())
                     .layout()
                     .byPlace(number)

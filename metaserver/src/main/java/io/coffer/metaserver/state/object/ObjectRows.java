@@ -26,7 +26,7 @@ public final class ObjectRows {
 
     public static final Projection<StoredVersion> VERSION_HEADS = new Projection<>(Family.VERSIONS, StoredVersion.HEAD);
 
-    /** The sequence of a key's null version, where that is not its current object. */
+    /** The sequence of a key's null version, where that is not its current object, and that of each version with a {@link #foreignId}. */
     public static final Table<Long> NULL_VERSIONS = Table.ofMessages(
             Family.NULL_VERSIONS,
             RowMessages.NullVersionRow.parser(),
@@ -67,6 +67,16 @@ public final class ObjectRows {
     /** A row of {@link Family#VERSIONS}: the newest version of a key sorts first. */
     public static byte[] version(BucketId bucket, byte[] key, long sequence) {
         return Keys.escape(bucket, key, Long.BYTES).putLong(~sequence).array();
+    }
+
+    /** A row of {@link #NULL_VERSIONS} for a version with the id of another store. No key has the byte in between, because keys are UTF-8. */
+    public static byte[] foreignId(byte[] objectRow, String id) {
+        byte[] text = Keys.utf8(id);
+        return ByteBuffer.allocate(objectRow.length + 1 + text.length)
+                .put(objectRow)
+                .put((byte) 0xff)
+                .put(text)
+                .array();
     }
 
     public static long versionSequence(byte[] row) {

@@ -7,13 +7,13 @@ import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectCommand.PutObject;
+import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.bucket.Revisits;
 import io.coffer.metaserver.state.content.Content;
-import io.coffer.metaserver.state.content.ContentReader;
 import io.coffer.metaserver.store.Transaction;
 import org.jspecify.annotations.Nullable;
 
@@ -49,11 +49,11 @@ public final class ObjectRules {
         // The source may be what is replaced: it is referenced before that is given up.
         Content content = contents.take(scope, c.payload(), c.size(), true);
         Revisits.noteWrite(scope, c.partition(), c.key(), c.payload());
-        int parts = content instanceof Content.Assembly assembly
-                ? ContentReader.assembly(tx, assembly.upload()).layout().count()
+        int parts = content instanceof Content.Assembly && c.payload() instanceof Payload.Shared shared
+                ? ContentRules.source(scope, shared).parts()
                 : 0;
         StoredVersion version = new StoredVersion(
-                stamp.tick(),
+                versions.nextSequence(),
                 scope.versioning(c.versioning()) != Versioning.ENABLED,
                 false,
                 c.owner(),

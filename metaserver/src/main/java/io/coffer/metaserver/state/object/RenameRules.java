@@ -70,7 +70,7 @@ final class RenameRules {
         }
         Versioning versioning = scope.versioning(c.versioning());
         StoredVersion version = new StoredVersion(
-                scope.stamp().tick(),
+                targets.nextSequence(),
                 versioning != Versioning.ENABLED,
                 false,
                 source.owner(),
@@ -79,7 +79,7 @@ final class RenameRules {
                 source.parts(),
                 source.checksum(),
                 LockRules.ofNew(scope, source.attributes().withLock(VersionLock.NONE)),
-                ContentRules.share(scope, source.content()));
+                ContentRules.share(scope, source.sharedContent()));
         targets.add(version, ObjectChange.Kind.OBJECT_COPIED);
         Revisits.noteMove(scope, c.source(), c.key());
         DeleteRules.deleteCurrent(scope, new KeyVersions(scope, c.source()), versioning, c.owner(), false);

@@ -4,8 +4,11 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.PackedFields;
@@ -34,7 +37,8 @@ public record StoredVersion(
         int parts,
         @Nullable StoredChecksum checksum,
         ObjectAttributes attributes,
-        Content content) {
+        Content content,
+        Provenance provenance) {
     private static final long MICROS_PER_MILLI = 1000;
     private static final String STORAGE_CLASS = "x-amz-storage-class";
     private static final int MD5_BYTES = 16;
@@ -72,22 +76,62 @@ public record StoredVersion(
         }
     }
 
+    /** A version that a client has made. */
+    public StoredVersion(
+            long sequence,
+            boolean nullVersion,
+            boolean deleteMarker,
+            AccountId owner,
+            String etag,
+            long size,
+            int parts,
+            @Nullable StoredChecksum checksum,
+            ObjectAttributes attributes,
+            Content content) {
+        this(
+                sequence,
+                nullVersion,
+                deleteMarker,
+                owner,
+                etag,
+                size,
+                parts,
+                checksum,
+                attributes,
+                content,
+                Provenance.NONE);
+    }
+
+    public StoredVersion withProvenance(Provenance now) {
+        return new StoredVersion(
+                sequence, nullVersion, deleteMarker, owner, etag, size, parts, checksum, attributes, content, now);
+    }
+
+    /** The content, for another version that is to share it. SOURCE_CHANGED while its bytes are in an adopted store. */
+    public Content sharedContent() throws RefusedException {
+        if (provenance.absent()) {
+            throw new RefusedException(Refusal.SOURCE_CHANGED);
+        }
+        return content;
+    }
+
     public static StoredVersion deleteMarker(long sequence, boolean nullVersion, AccountId owner) {
         return new StoredVersion(
                 sequence, nullVersion, true, owner, "", 0, 0, null, ObjectAttributes.EMPTY, Content.EMPTY);
     }
 
     public StoredVersion withAttributes(ObjectAttributes now) {
-        return new StoredVersion(sequence, nullVersion, deleteMarker, owner, etag, size, parts, checksum, now, content);
+        return new StoredVersion(
+                sequence, nullVersion, deleteMarker, owner, etag, size, parts, checksum, now, content, provenance);
     }
 
     public StoredVersion withContent(Content now) {
         return new StoredVersion(
-                sequence, nullVersion, deleteMarker, owner, etag, size, parts, checksum, attributes, now);
+                sequence, nullVersion, deleteMarker, owner, etag, size, parts, checksum, attributes, now, provenance);
     }
 
     public VersionId id() {
-        return new VersionId(sequence);
+        return provenance.id(sequence);
     }
 
     public long modifiedMillis() {
@@ -109,7 +153,8 @@ public record StoredVersion(
                 parts,
                 checksum,
                 attributes,
-                content instanceof Content.Chain chain ? chain.parts() : 0);
+                content instanceof Content.Chain chain ? chain.parts() : 0,
+                provenance);
     }
 
     private static RowMessages.VersionRow parse(byte[] bytes) {
@@ -136,6 +181,9 @@ public record StoredVersion(
         }
         if (checksum != null) {
             row.setChecksum(PackedFields.encodeChecksum(checksum));
+        }
+        if (!provenance.equals(Provenance.NONE)) {
+            row.setProvenance(provenance.toMessage());
         }
         encodeAttributes(attributes, row);
         switch (content) {
@@ -166,7 +214,8 @@ public record StoredVersion(
                 row.getParts(),
                 row.hasChecksum() ? PackedFields.decodeChecksum(row.getChecksum()) : null,
                 attributes,
-                content);
+                content,
+                row.hasProvenance() ? Provenance.fromMessage(row.getProvenance()) : Provenance.NONE);
     }
 
     /** The hexadecimal part of an ETag as S3 makes them; null for any other. */

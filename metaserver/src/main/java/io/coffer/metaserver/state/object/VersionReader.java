@@ -1,6 +1,7 @@
 package io.coffer.metaserver.state.object;
 
 import io.coffer.common.id.BucketId;
+import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
@@ -63,6 +64,10 @@ public final class VersionReader {
             case VersionSelector.Latest() -> {
                 StoredVersion latest = current != null ? current : newestMarker();
                 yield latest == null ? null : new Found(latest, true);
+            }
+            case VersionSelector.Foreign(String id) -> {
+                Long sequence = reader.get(ObjectRows.NULL_VERSIONS, ObjectRows.foreignId(objectRow, id));
+                yield sequence == null ? null : find(new VersionSelector.Exact(new VersionId(sequence)));
             }
             case VersionSelector.Null() ->
                 current != null && current.nullVersion() ? new Found(current, true) : other(current, otherNull());

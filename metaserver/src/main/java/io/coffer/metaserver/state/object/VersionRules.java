@@ -6,6 +6,7 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand.ChangeVersion;
+import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.common.metadata.object.VersionLock;
@@ -27,9 +28,30 @@ final class VersionRules {
             boolean latest = c.version() instanceof VersionSelector.Latest;
             throw new RefusedException(latest ? Refusal.NO_SUCH_KEY : Refusal.NO_SUCH_VERSION);
         }
+        StoredVersion changed = version.withAttributes(after(scope, version.attributes(), c.change()));
         versions.replace(
-                version, version.withAttributes(after(scope, version.attributes(), c.change())), kindOf(c.change()));
+                scope.partition().logged()
+                        ? changed.withProvenance(stamped(version.provenance(), c.change(), stamp.tick()))
+                        : changed,
+                kindOf(c.change()));
         return new PutReply(version.id(), version.nullVersion(), version.modifiedMillis());
+    }
+
+    /** A change is later than every change that the version has seen, whatever the clocks of other sites say. */
+    private static Provenance stamped(Provenance provenance, VersionChange change, long tick) {
+        Provenance.Stamps was = provenance.stamps();
+        return provenance
+                .revised()
+                .with(
+                        switch (change) {
+                            case VersionChange.Tags _ ->
+                                new Provenance.Stamps(Math.max(tick, was.tags() + 1), was.hold(), was.acl());
+                            case VersionChange.LegalHold _ ->
+                                new Provenance.Stamps(was.tags(), Math.max(tick, was.hold() + 1), was.acl());
+                            case VersionChange.Grants _ ->
+                                new Provenance.Stamps(was.tags(), was.hold(), Math.max(tick, was.acl() + 1));
+                            case VersionChange.Retention _ -> was;
+                        });
     }
 
     private static ObjectChange.Kind kindOf(VersionChange change) {

@@ -1,11 +1,14 @@
 package io.coffer.metaserver.state.upload;
 
+import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.object.CompleteReply;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.upload.PartName;
@@ -52,7 +55,7 @@ final class CompletionRules {
                 && !c.condition().equals(WriteCondition.NONE)) {
             throw new RefusedException(Refusal.DELETED_MEANWHILE);
         }
-        PartDigest digest = c.allParts() ? assembleAll(scope, c, upload) : assemble(scope, c, upload);
+        PartDigest digest = c.allParts() ? assembleAll(scope, c.upload(), upload) : assemble(scope, c, upload);
         PartLayout layout = digest.layout();
         if (layout.size() > StateLimits.MAX_OBJECT_BYTES) {
             throw new RefusedException(Refusal.ENTITY_TOO_LARGE);
@@ -65,7 +68,7 @@ final class CompletionRules {
             throw new RefusedException(Refusal.CHECKSUM_MISMATCH);
         }
         StoredVersion version = new StoredVersion(
-                stamp.tick(),
+                versions.nextSequence(),
                 scope.versioning(c.versioning()) != Versioning.ENABLED,
                 false,
                 upload.owner(),
@@ -82,14 +85,44 @@ final class CompletionRules {
                 version.size(),
                 version.modifiedMillis(),
                 checksum);
-        tx.put(
-                ContentRows.ASSEMBLIES,
-                ContentRows.assembly(c.upload()),
-                new StoredAssembly(1, layout, scope.bucket(), c.key(), reply));
-        tx.delete(UploadRows.UPLOADS, UploadRules.row(scope, c.key(), c.upload()));
-        scope.count(usage -> usage.plusUploads(-1, -upload.bytes()));
+        end(scope, c.key(), c.upload(), upload, new StoredAssembly(1, layout, scope.bucket(), c.key(), reply));
         versions.add(version, ObjectChange.Kind.UPLOAD_COMPLETED);
         return reply;
+    }
+
+    /** Ends an upload, and returns all its parts as the content of a replica. */
+    static Content assembleReplica(PartitionScope scope, ObjectVersion replica, Payload.Assembled parts)
+            throws RefusedException {
+        StoredUpload upload = UploadRules.require(scope, replica.key(), parts.upload());
+        PartLayout layout = assembleAll(scope, parts.upload(), upload).layout();
+        if (layout.size() != replica.size()
+                || layout.count() != parts.parts()
+                || (replica.parts() != 0 && replica.parts() != layout.count())) {
+            throw new RefusedException(
+                    Refusal.INVALID_ARGUMENT,
+                    "The upload has " + layout.count() + " parts with " + layout.size() + " bytes.");
+        }
+        CompleteReply reply = new CompleteReply(
+                replica.version(),
+                replica.nullVersion(),
+                replica.etag(),
+                replica.size(),
+                replica.modifiedMillis(),
+                replica.checksum());
+        return end(
+                scope,
+                replica.key(),
+                parts.upload(),
+                upload,
+                new StoredAssembly(1, layout, scope.bucket(), replica.key(), reply));
+    }
+
+    private static Content end(
+            PartitionScope scope, String key, UploadId id, StoredUpload upload, StoredAssembly assembly) {
+        scope.tx().put(ContentRows.ASSEMBLIES, ContentRows.assembly(id), assembly);
+        scope.tx().delete(UploadRows.UPLOADS, UploadRules.row(scope, key, id));
+        scope.count(usage -> usage.plusUploads(-1, -upload.bytes()));
+        return new Content.Assembly(id);
     }
 
     /** A repeat after success is answered the same for as long as the object's bytes are there. */
@@ -119,13 +152,13 @@ final class CompletionRules {
         }
     }
 
-    private static PartDigest assembleAll(PartitionScope scope, CompleteUpload c, StoredUpload upload)
+    private static PartDigest assembleAll(PartitionScope scope, UploadId id, StoredUpload upload)
             throws RefusedException {
         if (upload.parts() == 0) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "no parts");
         }
         PartDigest digest = new PartDigest(upload);
-        try (Rows<StoredPart> rows = scope.tx().scanPrefix(ContentRows.PARTS, ContentRows.assembly(c.upload()))) {
+        try (Rows<StoredPart> rows = scope.tx().scanPrefix(ContentRows.PARTS, ContentRows.assembly(id))) {
             for (; rows.valid(); rows.next()) {
                 digest.add(ContentRows.partNumber(rows.key()), rows.value());
             }

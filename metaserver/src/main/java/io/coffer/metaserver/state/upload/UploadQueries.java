@@ -57,7 +57,7 @@ public final class UploadQueries {
         if (version.deleteMarker()) {
             throw ObjectQueries.missing(q.version());
         }
-        return version.content() instanceof Content.Assembly assembly
+        return version.parts() > 0 && version.content() instanceof Content.Assembly assembly
                 ? page(reader, assembly.upload(), null, version.parts(), q.after(), q.limit())
                 : new PartsPage(null, List.of(), false, 0);
     }

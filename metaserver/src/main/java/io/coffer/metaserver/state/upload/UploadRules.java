@@ -4,6 +4,8 @@ import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.upload.PartReply;
 import io.coffer.common.metadata.upload.UploadCommand;
@@ -160,7 +162,13 @@ public final class UploadRules {
         return upload == null || upload.sequence() < scope.partition().uploadsAfter() ? null : upload;
     }
 
-    private static StoredUpload require(PartitionScope scope, String key, UploadId id) throws RefusedException {
+    /** Ends an upload, and returns all its parts as the content of a replica. */
+    public static Content assembleReplica(PartitionScope scope, ObjectVersion replica, Payload.Assembled parts)
+            throws RefusedException {
+        return CompletionRules.assembleReplica(scope, replica, parts);
+    }
+
+    static StoredUpload require(PartitionScope scope, String key, UploadId id) throws RefusedException {
         StoredUpload upload = find(scope, key, id);
         if (upload == null) {
             throw new RefusedException(Refusal.NO_SUCH_UPLOAD);

@@ -16,8 +16,8 @@ import io.coffer.gateway.api.admin.route.NamedBuckets;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.feature.event.ChangeLogs;
 import io.coffer.gateway.feature.event.sender.TargetId;
+import io.coffer.gateway.store.change.ChangeLogs;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -72,7 +72,7 @@ final class BacklogOperations {
                     group,
                     Long.MAX_VALUE,
                     log -> log.consumers().stream()
-                            .filter(ChangeLogsReply.Consumer::isBehind)
+                            .filter(one -> one.isBehind() && isOfEvents(one))
                             .forEach(one -> found.add(new Found(log.bucket(), one)))));
         }
         found.sort(Comparator.comparingLong(one -> one.consumer().oldestMillis()));
@@ -95,14 +95,19 @@ final class BacklogOperations {
         Bucket bucket = buckets.allowed(request);
         return Page.all(logs.of(bucket).stream()
                 .flatMap(log -> log.consumers().stream())
+                .filter(BacklogOperations::isOfEvents)
                 .map(one -> listed(
                         bucket.qualifiedName(), one, request.caller().operator().isOfCluster()))
                 .toList());
     }
 
+    private static boolean isOfEvents(ChangeLogsReply.Consumer consumer) {
+        return TargetId.ofConsumer(consumer.cursor().consumer()).isPresent();
+    }
+
     private static EventBacklog listed(String bucket, ChangeLogsReply.Consumer consumer, boolean operator) {
         ChangeCursor cursor = consumer.cursor();
-        TargetId target = TargetId.ofConsumer(cursor.consumer()).orElse(new TargetId("", cursor.consumer()));
+        TargetId target = TargetId.ofConsumer(cursor.consumer()).orElseThrow();
         return new EventBacklog(
                 bucket,
                 target.name(),

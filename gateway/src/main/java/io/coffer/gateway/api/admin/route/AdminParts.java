@@ -28,6 +28,7 @@ import io.coffer.gateway.feature.inventory.Inventories;
 import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.feature.rate.RateLimits;
 import io.coffer.gateway.feature.rate.RateShares;
+import io.coffer.gateway.feature.replication.Replications;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.usage.UsageReports;
 import io.coffer.gateway.feature.verify.Verifier;
@@ -93,6 +94,7 @@ public record AdminParts(
         StoredBranding branding,
         BucketEvents events,
         Remotes remotes,
+        Replications replications,
         Supplier<Optional<String>> readiness,
         BooleanSupplier copied,
         Supplier<String> metrics,

@@ -35,6 +35,10 @@ public final class ExpiryHeaders {
         this.documents = documents;
     }
 
+    public BucketDocuments documents() {
+        return documents;
+    }
+
     /** Where tags of a version are, which few rules ask for. */
     @FunctionalInterface
     public interface Tags {

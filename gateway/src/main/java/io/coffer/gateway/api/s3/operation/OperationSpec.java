@@ -28,7 +28,10 @@ public record OperationSpec(String name, Route route, Set<String> actions, BodyP
         BodyPolicy NONE = new None();
 
         /** Object data: streamed; its length must be known (411 MissingContentLength). */
-        BodyPolicy DATA = new Data();
+        BodyPolicy DATA = new Data(0);
+
+        /** The same with a description around the data. */
+        BodyPolicy FRAMED_DATA = new Data(64 << 20);
 
         /** A document that is read whole. */
         static BodyPolicy document(int maxBytes) {
@@ -38,8 +41,8 @@ public record OperationSpec(String name, Route route, Set<String> actions, BodyP
         /** See {@link #NONE}. */
         record None() implements BodyPolicy {}
 
-        /** See {@link #DATA}. */
-        record Data() implements BodyPolicy {}
+        /** @param framingBytes the most by which the body may exceed the longest object of one request */
+        record Data(int framingBytes) implements BodyPolicy {}
 
         /** @param maxBytes of the longest one that the operation takes, never fewer than Amazon takes */
         record Document(int maxBytes) implements BodyPolicy {}

@@ -16,6 +16,7 @@ import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.feature.accesslog.LogConfigurations;
 import io.coffer.gateway.feature.event.Notifications;
+import io.coffer.gateway.feature.replication.Replications;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.object.BucketService;
 import java.io.IOException;
@@ -62,6 +63,7 @@ public final class BucketConfigurations {
             ObjectEncryption encryption,
             LogConfigurations logs,
             Notifications notifications,
+            Replications replications,
             Supplier<RandomGenerator> random) {}
 
     /**
@@ -172,6 +174,21 @@ public final class BucketConfigurations {
                         "s3:PutBucketPublicAccessBlock",
                         Documents::readRequired,
                         S3Limits.MAX_SETTING_BYTES);
+        removable(
+                        "replication",
+                        new ReplicationCodec(parts.replications()),
+                        "DeleteBucketReplication",
+                        "s3:PutReplicationConfiguration")
+                .get(
+                        "GetBucketReplication",
+                        "s3:GetReplicationConfiguration",
+                        RequestError.REPLICATION_CONFIGURATION_NOT_FOUND)
+                .put(
+                        "PutBucketReplication",
+                        "s3:PutReplicationConfiguration",
+                        Documents::readRequired,
+                        MAX_LIFECYCLE_BYTES)
+                .but("existing objects are [replicated](../use/replication.md) too; the role has no effect");
         entry("requestPayment", new RequestPaymentCodec())
                 .get("GetBucketRequestPayment", "s3:GetBucketRequestPayment", null)
                 .put(

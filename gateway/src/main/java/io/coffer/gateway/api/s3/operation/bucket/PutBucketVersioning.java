@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.s3.operation.bucket;
 
 import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.gateway.access.request.Documents;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
@@ -14,6 +15,8 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.VersioningConfiguration;
+import io.coffer.gateway.store.change.Subscriptions;
+import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.object.BucketService;
 import java.io.IOException;
 import java.util.Set;
@@ -28,8 +31,10 @@ public final class PutBucketVersioning implements Operation {
 
     private final Buckets buckets;
     private final BucketService changes;
+    private final BucketDocuments documents;
 
-    public PutBucketVersioning(Buckets buckets, BucketService changes) {
+    public PutBucketVersioning(Buckets buckets, BucketService changes, BucketDocuments documents) {
+        this.documents = documents;
         this.buckets = buckets;
         this.changes = changes;
     }
@@ -42,6 +47,15 @@ public final class PutBucketVersioning implements Operation {
     @Override
     public S3Response handle(Request request) throws RequestException, IOException {
         VersioningConfiguration asked = VersioningConfiguration.parse(Documents.readRequired(request));
+        if (asked.versioning() != Versioning.ENABLED
+                && !Subscriptions.of(documents, buckets.of(request))
+                        .replication()
+                        .configured()
+                        .isEmpty()) {
+            throw new RequestException(
+                    RequestError.INVALID_BUCKET_STATE,
+                    "A replication configuration is present on this bucket, so you cannot change the versioning state.");
+        }
         try {
             changes.set(buckets.of(request), new BucketSetting.Versions(asked.versioning()));
         } catch (RequestException e) {

@@ -24,7 +24,6 @@ final class UnsetConfigurations {
     private static final String NOTHING_TO_DELETE = "succeeds, because nothing can be configured";
 
     private static final int OK = 200;
-    private static final int NO_CONTENT = 204;
 
     private final Buckets buckets;
     private final List<Row> rows = new ArrayList<>();
@@ -47,10 +46,6 @@ final class UnsetConfigurations {
         RequestError noTable = RequestError.METADATA_CONFIGURATION_NOT_FOUND;
         missing("GetBucketMetadataConfiguration", "metadataConfiguration", table, noTable);
         missing("GetBucketMetadataTableConfiguration", "metadataTable", table, noTable);
-
-        RequestError noReplication = RequestError.REPLICATION_CONFIGURATION_NOT_FOUND;
-        missing("GetBucketReplication", "replication", "s3:GetReplicationConfiguration", noReplication);
-        delete("DeleteBucketReplication", "replication", "s3:PutReplicationConfiguration");
 
         several("Analytics", "analytics", "ListBucketAnalyticsConfigurationResult");
         several("IntelligentTiering", "intelligent-tiering", "ListBucketIntelligentTieringConfigurationsOutput");
@@ -89,16 +84,6 @@ final class UnsetConfigurations {
         return (bucket, _) -> {
             throw new RequestException(error).with("BucketName", bucket.name());
         };
-    }
-
-    private void delete(String name, String subresource, String action) {
-        add(
-                name,
-                Route.of("DELETE", Route.Kind.BUCKET, subresource),
-                action,
-                BodyPolicy.NONE,
-                (_, _) -> S3Response.empty(NO_CONTENT, Headers.EMPTY),
-                NOTHING_TO_DELETE);
     }
 
     private void add(

@@ -55,6 +55,7 @@ final class ObjectRead {
     private final AccessCheck access;
     private final ObjectEncryption encryption;
     private final ExpiryHeaders expiry;
+    private final ReplicationHeader replication;
 
     ObjectRead(
             ObjectService objects,
@@ -67,6 +68,7 @@ final class ObjectRead {
         this.access = access;
         this.encryption = encryption;
         this.expiry = expiry;
+        this.replication = new ReplicationHeader(expiry.documents());
     }
 
     /**
@@ -132,6 +134,7 @@ final class ObjectRead {
         Headers.Builder response = new Headers.Builder();
         ObjectHead.write(bucket, found, shown(request, bucket, found.attributes()), overrides, response);
         ObjectEncryption.write(request, found, response);
+        replication.write(bucket, found, response);
         AppendableObjects.write(found, request.switches(), response);
         if (version instanceof VersionSelector.Latest) {
             expiry.ofObject(bucket, key, found.size(), found.attributes().tags(), found.modifiedMillis(), response);

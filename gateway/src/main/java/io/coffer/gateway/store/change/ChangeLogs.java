@@ -1,4 +1,4 @@
-package io.coffer.gateway.feature.event;
+package io.coffer.gateway.store.change;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
@@ -27,7 +27,7 @@ public final class ChangeLogs {
     private final ClusterMapCache maps;
     private final BucketService buckets;
 
-    ChangeLogs(MetadataService metadata, ClusterMapCache maps, BucketService buckets) {
+    public ChangeLogs(MetadataService metadata, ClusterMapCache maps, BucketService buckets) {
         this.buckets = buckets;
         this.metadata = metadata;
         this.maps = maps;
@@ -62,13 +62,20 @@ public final class ChangeLogs {
         return logs;
     }
 
-    static List<GroupId> groupsOf(Bucket bucket) {
+    public static List<GroupId> groupsOf(Bucket bucket) {
         return bucket.partitions().stream().map(Partition::group).distinct().toList();
     }
 
     /** Empty once the bucket is deleted. */
     public Optional<Bucket> bucket(BucketId id) throws RequestException {
         return buckets.find(id);
+    }
+
+    /** The progress that a consumer has noted in a group; empty for none. */
+    public ByteBuffer progress(GroupId group, BucketId bucket, String consumer)
+            throws RefusedException, RequestException {
+        return metadata.query(group, new ChangeQuery.ReadProgress(bucket, consumer))
+                .content();
     }
 
     /** Sets the limit of each group. */

@@ -1,0 +1,157 @@
+package io.coffer.common.metadata.object;
+
+import io.coffer.common.codec.Messages;
+import io.coffer.common.id.VersionId;
+import io.coffer.proto.metadata.ProvenanceMessages;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a version that replication and adoption keep. It is {@link #NONE} in buckets that use neither.
+ *
+ * @param arrivedMillis the time at which it came from another store; 0 if it was made here
+ * @param foreignId its id in a store with other ids; empty for none
+ * @param absent whether its bytes are still in the store that its bucket adopts
+ * @param revision the number of changes that clients of this cluster have made to its tags, lock and ACL
+ */
+public record Provenance(
+        Source source,
+        long arrivedMillis,
+        String foreignId,
+        boolean absent,
+        int revision,
+        Stamps stamps,
+        List<Receipt> receipts) {
+    public static final Provenance NONE = of(Source.CLIENT, "");
+
+    /** The maker of a version. The constants have the names of those in the message. */
+    public enum Source {
+        CLIENT,
+        /** A lifecycle rule, for a delete marker. */
+        EXPIRATION,
+        COFFER,
+        MINIO,
+        ADOPTION
+    }
+
+    /** The times of the last changes at any site, in microseconds since 1970; 0 for none. A removal is a change too. */
+    public record Stamps(long tags, long hold, long acl) {
+        public static final Stamps NONE = new Stamps(0, 0, 0);
+    }
+
+    /**
+     * The last attempt to send a version to one destination.
+     *
+     * @param generation that of the destination
+     * @param revision that of the version
+     * @param copy the version's id at a store with other ids, which is empty if that has no versioning; null if it has no copy
+     * @param upload the id of the unfinished upload at such a store; empty for none
+     */
+    public record Receipt(
+            long destination,
+            long generation,
+            int revision,
+            boolean failed,
+            @Nullable String copy,
+            String upload) {
+        public boolean isComplete() {
+            return !failed && upload.isEmpty();
+        }
+
+        public ProvenanceMessages.Receipt toMessage() {
+            ProvenanceMessages.Receipt.Builder m = ProvenanceMessages.Receipt.newBuilder()
+                    .setDestination(destination)
+                    .setGeneration(generation)
+                    .setRevision(revision)
+                    .setFailed(failed)
+                    .setUpload(upload);
+            return (copy == null ? m : m.setCopy(copy)).build();
+        }
+
+        public static Receipt fromMessage(ProvenanceMessages.Receipt m) {
+            return new Receipt(
+                    m.getDestination(),
+                    m.getGeneration(),
+                    m.getRevision(),
+                    m.getFailed(),
+                    m.hasCopy() ? m.getCopy() : null,
+                    m.getUpload());
+        }
+    }
+
+    public Provenance {
+        receipts = List.copyOf(receipts);
+    }
+
+    public static Provenance of(Source source, String foreignId) {
+        return new Provenance(source, 0, foreignId, false, 0, Stamps.NONE, List.of());
+    }
+
+    /** The id of a version with this provenance. */
+    public VersionId id(long sequence) {
+        return new VersionId(sequence, !foreignId.isEmpty() && VersionId.isForeign(foreignId) ? foreignId : "");
+    }
+
+    public boolean isReplica() {
+        return source == Source.COFFER || source == Source.MINIO;
+    }
+
+    public @Nullable Receipt receipt(long destination) {
+        return receipts.stream()
+                .filter(one -> one.destination() == destination)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The receipt replaces that of its destination. */
+    public Provenance with(Receipt receipt) {
+        List<Receipt> all = Stream.concat(
+                        receipts.stream().filter(one -> one.destination() != receipt.destination()), Stream.of(receipt))
+                .toList();
+        return new Provenance(source, arrivedMillis, foreignId, absent, revision, stamps, all);
+    }
+
+    public Provenance with(Stamps now) {
+        return new Provenance(source, arrivedMillis, foreignId, absent, revision, now, receipts);
+    }
+
+    public Provenance withAbsent(boolean now) {
+        return new Provenance(source, arrivedMillis, foreignId, now, revision, stamps, receipts);
+    }
+
+    /** After a change by a client. */
+    public Provenance revised() {
+        return new Provenance(source, arrivedMillis, foreignId, absent, revision + 1, stamps, receipts);
+    }
+
+    /** As a new version of this cluster, without the other cluster's records of it. */
+    public Provenance arrivedAt(long millis) {
+        return new Provenance(source, millis, foreignId, absent, 0, stamps, List.of());
+    }
+
+    public ProvenanceMessages.Provenance toMessage() {
+        return ProvenanceMessages.Provenance.newBuilder()
+                .setSource(ProvenanceMessages.VersionSource.valueOf(source.name()))
+                .setArrivedMillis(arrivedMillis)
+                .setForeignId(foreignId)
+                .setAbsent(absent)
+                .setRevision(revision)
+                .setTagsStamp(stamps.tags())
+                .setHoldStamp(stamps.hold())
+                .setAclStamp(stamps.acl())
+                .addAllReceipts(Messages.map(receipts, Receipt::toMessage))
+                .build();
+    }
+
+    public static Provenance fromMessage(ProvenanceMessages.Provenance m) {
+        return new Provenance(
+                Source.valueOf(m.getSource().name()),
+                m.getArrivedMillis(),
+                m.getForeignId(),
+                m.getAbsent(),
+                m.getRevision(),
+                new Stamps(m.getTagsStamp(), m.getHoldStamp(), m.getAclStamp()),
+                Messages.map(m.getReceiptsList(), Receipt::fromMessage));
+    }
+}

@@ -1,0 +1,45 @@
+package io.coffer.common.metadata.replica;
+
+import io.coffer.common.codec.Messages;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.BucketGroupQuery;
+import io.coffer.common.metadata.Reply;
+import io.coffer.proto.metadata.QueryMessages;
+import io.coffer.proto.metadata.ReplicaMessages;
+import io.coffer.proto.metadata.ReplyMessages;
+import java.util.List;
+
+/** Asks which entries of an adopted store a bucket has seen. At most {@link #MAX_PAGE}. */
+public record FindSeen(BucketId bucket, List<SourceEntry> entries) implements BucketGroupQuery<FindSeen.Seen> {
+    /** @param versions for each entry the sequence of its version, which may be deleted by now, or {@link #UNSEEN} or {@link #SKIPPED} */
+    public record Seen(List<Long> versions) implements Reply {
+        public static final long UNSEEN = 0;
+
+        /** The entry was written back from here, or a client of this cluster has replaced it. */
+        public static final long SKIPPED = -1;
+
+        public Seen {
+            versions = List.copyOf(versions);
+        }
+
+        @Override
+        public void writeTo(ReplyMessages.Reply.Builder envelope) {
+            envelope.getSeenBuilder().addAllVersions(versions);
+        }
+    }
+
+    public FindSeen {
+        entries = List.copyOf(entries);
+    }
+
+    @Override
+    public void writeTo(QueryMessages.Query.Builder envelope) {
+        envelope.getFindSeenBuilder()
+                .setBucket(bucket.value())
+                .addAllEntries(Messages.map(entries, SourceEntry::toMessage));
+    }
+
+    public static FindSeen fromMessage(ReplicaMessages.FindSeen m) {
+        return new FindSeen(new BucketId(m.getBucket()), Messages.map(m.getEntriesList(), SourceEntry::fromMessage));
+    }
+}

@@ -1,0 +1,52 @@
+package io.coffer.gateway.api.s3.operation.bucket;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.replica.RemoteBucket;
+import io.coffer.common.metadata.replica.ReplicationDestination;
+import io.coffer.common.metadata.replica.ReplicationRule;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.xml.ReplicationConfiguration;
+import io.coffer.gateway.feature.replication.ReplicationPermissions;
+import io.coffer.gateway.feature.replication.Replications;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The rules that replicate a bucket. */
+record ReplicationCodec(Replications replications) implements RemovableCodec<ReplicationConfiguration> {
+    @Override
+    public ReplicationConfiguration parse(ByteBuffer document, Request request) throws RequestException {
+        return ReplicationConfiguration.parse(document);
+    }
+
+    @Override
+    public @Nullable ReplicationConfiguration find(Bucket bucket) throws RequestException {
+        List<ReplicationDestination> destinations = replications.of(bucket).configured();
+        Map<RemoteBucket, List<ReplicationRule>> rules = new LinkedHashMap<>();
+        destinations.forEach(destination -> rules.put(destination.bucket(), destination.rules()));
+        return rules.isEmpty()
+                ? null
+                : new ReplicationConfiguration(destinations.getFirst().role(), rules);
+    }
+
+    @Override
+    public void put(Bucket bucket, ReplicationConfiguration asked, Request request) throws RequestException {
+        for (Map.Entry<RemoteBucket, List<ReplicationRule>> one : asked.rules().entrySet()) {
+            ReplicationPermissions.require(replications.site(), request, bucket, one.getKey(), one.getValue());
+        }
+        replications.replace(bucket, asked.role(), asked.rules());
+    }
+
+    @Override
+    public void remove(Bucket bucket) throws RequestException {
+        replications.replace(bucket, "", Map.of());
+    }
+
+    @Override
+    public ByteBuffer toXml(ReplicationConfiguration found) {
+        return found.toXml();
+    }
+}

@@ -1,0 +1,61 @@
+package io.coffer.gateway.feature.event;
+
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.change.ChangeLogsReply;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.event.sender.TargetId;
+import io.coffer.gateway.store.change.ChangeDispatcher;
+import io.coffer.gateway.store.change.Turn;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+
+/** The event targets as consumers of change logs. Thread-safe. */
+final class EventConsumers implements ChangeDispatcher.Consumers {
+    /** The buckets that send to one target at a time. */
+    private static final int TURNS_PER_TARGET = 4;
+
+    /** The least wait of a consumer that has lost entries, however young the remaining ones are. It raises the alarm. */
+    private static final Duration AFTER_LOSS = Duration.ofMinutes(121);
+
+    private final DeliveryTurn.Parts parts;
+    private final Map<TargetId, Semaphore> places = new ConcurrentHashMap<>();
+
+    EventConsumers(DeliveryTurn.Parts parts) {
+        this.parts = parts;
+    }
+
+    @Override
+    public boolean includes(String consumer) {
+        return TargetId.ofConsumer(consumer).isPresent();
+    }
+
+    @Override
+    public void takeTurn(Turn turn)
+            throws RefusedException, RequestException, InterruptedException, ExecutionException {
+        TargetId target = TargetId.ofConsumer(turn.consumer()).orElseThrow();
+        Semaphore place = places.computeIfAbsent(target, _ -> new Semaphore(TURNS_PER_TARGET, true));
+        place.acquire();
+        try {
+            new DeliveryTurn(parts, turn, target).run();
+        } finally {
+            place.release();
+        }
+    }
+
+    @Override
+    public long oldestMillis(GroupId group, BucketId bucket, ChangeLogsReply.Consumer consumer, long nowMillis) {
+        return Math.min(
+                consumer.waiting() > 0 ? consumer.oldestMillis() : Long.MAX_VALUE,
+                consumer.lost() > 0 ? nowMillis - AFTER_LOSS.toMillis() : Long.MAX_VALUE);
+    }
+
+    @Override
+    public void tidy() {
+        parts.connections().closeIdle();
+    }
+}

@@ -1,0 +1,345 @@
+package io.coffer.gateway.feature.replication;
+
+import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.change.ChangeCursor;
+import io.coffer.common.metadata.change.ChangesPage;
+import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.common.metadata.change.Subscription;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Provenance;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.replica.ReplicaCommand;
+import io.coffer.common.metadata.replica.ReplicationDestination;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.VersionIds;
+import io.coffer.gateway.feature.replication.link.ForeignLink;
+import io.coffer.gateway.feature.replication.link.Link;
+import io.coffer.gateway.feature.replication.link.Site;
+import io.coffer.gateway.feature.replication.transfer.Attempts;
+import io.coffer.gateway.feature.replication.transfer.Lanes;
+import io.coffer.gateway.feature.replication.transfer.Pace;
+import io.coffer.gateway.feature.replication.transfer.SetAside;
+import io.coffer.gateway.feature.replication.transfer.Transfers;
+import io.coffer.gateway.store.change.Subscriptions;
+import io.coffer.gateway.store.change.Turn;
+import io.coffer.gateway.store.object.StoredVersions;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the outstanding versions of one bucket to one destination, for as long as there are any. They come from the change log, from a scan, and from
+ * the versions that were set aside. The cursor passes an entry only after its receipt or its failure is stored. Used once.
+ */
+final class ReplicationTurn {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicationTurn.class);
+
+    /** The entries of the log, and the versions of a scan, that are under way at a time. */
+    private static final int WINDOW = 256;
+
+    private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration SAVE = Duration.ofMillis(200);
+    private static final Duration RENEW = Duration.ofSeconds(2);
+
+    private final Parts parts;
+    private final Turn turn;
+    private final Bucket bucket;
+    private final ReplicationDestination destination;
+    private final ByteBuffer definition;
+
+    /** The numbers of the entries that are under way. */
+    private final TreeSet<Long> unsent = new TreeSet<>();
+
+    private final List<ReplicaCommand.VersionReceipt> receipts = new ArrayList<>();
+    private final Deque<ObjectChange> entries = new ArrayDeque<>();
+    private ReplicationProgress progress;
+    private ReplicationProgress stored;
+    private ChangeCursor cursor;
+
+    /** The number of the last entry whose transfer has started. */
+    private long started;
+
+    private int scanning;
+    private int retrying;
+
+    /** The position of the scan once its present page is done. */
+    private Runnable endOfPage = () -> {};
+
+    /** Opens the link to a destination. */
+    @FunctionalInterface
+    interface Links {
+        Link to(Bucket bucket, ReplicationDestination destination) throws IOException, RequestException;
+    }
+
+    /** @param lanes by the name of a remote */
+    record Parts(Site site, Links links, Function<String, Lanes> lanes, ReplicationCounts counts) {}
+
+    private ReplicationTurn(Parts parts, Turn turn, Bucket bucket, ByteBuffer definition)
+            throws RefusedException, RequestException {
+        this.parts = parts;
+        this.turn = turn;
+        this.bucket = bucket;
+        this.definition = definition;
+        destination = ReplicationDestination.decode(definition);
+        cursor = turn.advance(0, "");
+        started = cursor.position();
+        stored = ReplicationProgress.decode(turn.progress());
+        progress = stored.rules() == definition.hashCode() ? stored : stored.scanning(definition.hashCode(), now());
+    }
+
+    static void take(Parts parts, Turn turn) throws RefusedException, RequestException, InterruptedException {
+        Subscriptions subscriptions = parts.site().subscriptions();
+        Bucket bucket = subscriptions.buckets().find(turn.bucket()).orElse(null);
+        Subscription subscription = bucket == null
+                ? null
+                : subscriptions.of(bucket).find(turn.consumer()).orElse(null);
+        if (bucket == null || subscription == null) {
+            turn.giveUp();
+        } else {
+            new ReplicationTurn(parts, turn, bucket, subscription.definition()).run();
+        }
+    }
+
+    private void run() throws RefusedException, RequestException, InterruptedException {
+        String failure = "";
+        try (Transfers transfers =
+                new Transfers(parts.lanes().apply(destination.bucket().remote()))) {
+            Link link = parts.links().to(bucket, destination);
+            if (cursor.failures() > 0) {
+                link.check();
+            }
+            work(link, transfers);
+        } catch (IOException | RequestException e) {
+            failure = Attempts.describe(e);
+            parts.counts().linkFailures.increment();
+            if (cursor.failures() == 0) {
+                LOG.warn(
+                        "the replication of bucket {} to {} waits: {}",
+                        bucket.qualifiedName(),
+                        destination.bucket(),
+                        failure);
+            }
+        }
+        save(failure);
+    }
+
+    private void work(Link link, Transfers transfers)
+            throws IOException, RefusedException, RequestException, InterruptedException {
+        long saved = System.nanoTime();
+        long renewed = saved;
+        long polled = saved - POLL.toNanos();
+        while (true) {
+            if (entries.isEmpty() && (transfers.isEmpty() || System.nanoTime() - polled >= POLL.toNanos())) {
+                polled = System.nanoTime();
+                read();
+            }
+            startEntries(link, transfers);
+            startRetries(link, transfers);
+            startScan(link, transfers);
+            if (transfers.isEmpty() && entries.isEmpty() && progress.scan() == null) {
+                return;
+            }
+            transfers.await(transfers.isEmpty() ? Duration.ZERO : POLL);
+            boolean renews = System.nanoTime() - renewed > RENEW.toNanos();
+            if (renews || (System.nanoTime() - saved > SAVE.toNanos() && !receipts.isEmpty())) {
+                save("");
+                saved = System.nanoTime();
+            }
+            if (renews) {
+                renewed = saved;
+                if (!isStillWanted()) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /** The rules may have changed, and the bucket's account may have lost the use of the destination. */
+    private boolean isStillWanted() throws IOException, RequestException {
+        Subscriptions subscriptions = parts.site().subscriptions();
+        Bucket now = subscriptions.buckets().find(bucket.id()).orElse(null);
+        if (now == null
+                || !turn.wanted().getAsBoolean()
+                || !now.settings()
+                        .equals(bucket.settings().withApplied(now.settings().applied()))) {
+            return false;
+        }
+        parts.links().to(now, destination);
+        return true;
+    }
+
+    private void read() throws RefusedException, RequestException {
+        ChangesPage page = turn.read(started);
+        if (page.first() - 1 > started) {
+            // The log has dropped entries, but their versions still lack receipts.
+            progress = progress.scanning(
+                    definition.hashCode(),
+                    page.changes().isEmpty() ? now() : page.changes().getFirst().millis());
+            endOfPage = () -> {};
+            started = page.first() - 1;
+        }
+        entries.addAll(page.changes());
+    }
+
+    private void startEntries(Link link, Transfers transfers) {
+        while (!entries.isEmpty() && unsent.size() < WINDOW) {
+            ObjectChange change = entries.remove();
+            long number = ++started;
+            Transfers.Work work;
+            if (change.kind() != ObjectChange.Kind.VERSION_DELETED) {
+                boolean isNew = change.kind() == ObjectChange.Kind.OBJECT_PUT
+                        || change.kind() == ObjectChange.Kind.UPLOAD_COMPLETED
+                        || change.kind() == ObjectChange.Kind.OBJECT_COPIED
+                        || change.kind() == ObjectChange.Kind.MARKER_ADDED;
+                work = pace -> send(link, change.key(), change.version(), isNew, change.millis(), pace);
+            } else if (link instanceof ForeignLink old
+                    && destination.kind() == ReplicationDestination.Kind.WRITE_BACK
+                    && bucket.versioning() == Versioning.UNVERSIONED) {
+                work = _ -> deleteAt(old, change.key());
+            } else {
+                continue;
+            }
+            unsent.add(number);
+            start(transfers, change.key(), change.size(), work, () -> unsent.remove(number));
+        }
+    }
+
+    private static void start(Transfers transfers, String key, long size, Transfers.Work work, Runnable done) {
+        transfers.start(key, size, pace -> {
+            Runnable result = work.run(pace);
+            return () -> {
+                result.run();
+                done.run();
+            };
+        });
+    }
+
+    private void startRetries(Link link, Transfers transfers) {
+        SetAside setAside = progress.setAside();
+        if (progress.scan() == null && scanning == 0 && setAside.needsScan(now())) {
+            progress = progress.scanning(definition.hashCode(), now());
+        }
+        if (retrying == 0 && !setAside.named().isEmpty() && setAside.retryMillis() <= now()) {
+            progress = progress.with(progress.setAside().retried(now()));
+            for (SetAside.Failure one : setAside.named()) {
+                retrying++;
+                start(
+                        transfers,
+                        one.key(),
+                        one.size(),
+                        pace -> send(link, one.key(), new VersionId(one.version()), true, one.sinceMillis(), pace),
+                        () -> retrying--);
+            }
+        }
+    }
+
+    private void startScan(Link link, Transfers transfers) throws RequestException {
+        if (scanning > 0) {
+            return;
+        }
+        endOfPage.run();
+        endOfPage = () -> {};
+        ReplicationProgress.Scan scan = progress.scan();
+        if (scan == null) {
+            return;
+        }
+        List<ObjectVersion> page =
+                parts.site().objects().versions().list(bucket, "", scan.key(), scan.version(), WINDOW);
+        for (ObjectVersion version : page) {
+            if (destination.isOutstanding(version, false)) {
+                scanning++;
+                start(
+                        transfers,
+                        version.key(),
+                        version.size(),
+                        pace -> send(link, version.key(), version.version(), false, scan.sinceMillis(), pace),
+                        () -> scanning--);
+            }
+        }
+        ReplicationProgress.Scan next = page.size() < WINDOW
+                ? null
+                : new ReplicationProgress.Scan(
+                        page.getLast().key(),
+                        page.getLast().version().sequence(),
+                        scan.versions() + page.size(),
+                        scan.sinceMillis());
+        endOfPage = () -> progress = progress.with(next);
+    }
+
+    /** Runs on the transfer's thread. */
+    private Runnable send(Link link, String key, VersionId id, boolean isNew, long sinceMillis, Pace pace)
+            throws IOException, RequestException {
+        StoredVersions versions = parts.site().objects().versions();
+        ObjectVersion version = versions.find(bucket, key, new VersionSelector.Exact(id));
+        List<ReplicaCommand.VersionReceipt> made = new ArrayList<>();
+        String cause = "";
+        if (version != null && destination.isOutstanding(version, isNew)) {
+            cause = Attempts.causeOfFailure(() -> made.addAll(link.send(version, pace)), link::check);
+            (cause.isEmpty() ? parts.counts().sent : parts.counts().failed).increment();
+        }
+        ObjectVersion failed = cause.isEmpty() ? null : versions.find(bucket, key, new VersionSelector.Exact(id));
+        if (failed == null) {
+            return () -> {
+                receipts.addAll(made);
+                progress = progress.with(progress.setAside().minus(key, id.sequence()));
+            };
+        }
+        Provenance.Receipt before = destination.receipt(failed);
+        parts.site()
+                .objects()
+                .replicas()
+                .note(
+                        bucket,
+                        List.of(destination.receiptFor(
+                                failed,
+                                true,
+                                before == null ? null : before.copy(),
+                                before == null ? "" : before.upload())),
+                        List.of());
+        SetAside.Failure failure = new SetAside.Failure(
+                key,
+                id.sequence(),
+                VersionIds.text(failed.version(), failed.nullVersion()),
+                failed.size(),
+                sinceMillis,
+                cause);
+        return () -> progress = progress.with(progress.setAside().plus(failure, now()));
+    }
+
+    /** The old store of an unversioned bucket must not keep an object that clients have deleted here. */
+    private Runnable deleteAt(ForeignLink old, String key) throws IOException, RequestException {
+        if (parts.site().objects().versions().find(bucket, key, VersionSelector.LATEST) == null) {
+            old.delete(key);
+        }
+        return () -> {};
+    }
+
+    private void save(String failure) throws RefusedException, RequestException {
+        parts.site().objects().replicas().note(bucket, receipts, List.of());
+        receipts.clear();
+        boolean recovered = failure.isEmpty() && cursor.failures() > 0;
+        long wake = progress.wakeAfterMillis(now());
+        if (!progress.equals(stored)
+                || recovered
+                || (cursor.wakeMillis() != 0 && cursor.wakeMillis() <= now() && wake != 0)) {
+            turn.note(progress.encode(), definition, wake);
+            stored = progress;
+        }
+        cursor = turn.advance(unsent.isEmpty() ? started : unsent.first() - 1, failure);
+    }
+
+    private long now() {
+        return turn.metadata().idClock().millis();
+    }
+}

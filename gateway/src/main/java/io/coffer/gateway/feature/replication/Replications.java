@@ -1,0 +1,366 @@
+package io.coffer.gateway.feature.replication;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.Scheduler;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.change.ChangeLogsReply;
+import io.coffer.common.metadata.change.Subscription;
+import io.coffer.common.metadata.replica.RemoteBucket;
+import io.coffer.common.metadata.replica.ReplicationDestination;
+import io.coffer.common.metadata.replica.ReplicationRule;
+import io.coffer.common.metadata.replica.ReplicationRules;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
+import io.coffer.gateway.access.meter.Throttle;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.replication.link.Comparison;
+import io.coffer.gateway.feature.replication.link.Link;
+import io.coffer.gateway.feature.replication.link.Site;
+import io.coffer.gateway.feature.replication.transfer.Attempts;
+import io.coffer.gateway.feature.replication.transfer.Lanes;
+import io.coffer.gateway.store.change.ChangeDispatcher;
+import io.coffer.gateway.store.change.ChangeLogs;
+import io.coffer.gateway.store.change.Subscriptions;
+import io.coffer.gateway.store.change.Turn;
+import io.coffer.gateway.store.metadata.GatewayShare;
+import io.coffer.gateway.store.remote.RemoteException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Sets, reports and runs the replication of buckets. The caller has authorised the sender. Thread-safe; blocks. */
+public final class Replications implements Measured {
+    /** The answers by which a store that is not a Coffer refuses the question of one. */
+    private static final Set<Integer> NOT_COFFER = Set.of(400, 403, 404, 405, 411, 412, 415, 501);
+
+    private final ReplicationCounts counts = new ReplicationCounts();
+    private final Site site;
+    private final ChangeLogs logs;
+    private final Bandwidths bandwidths;
+    private final Supplier<RandomGenerator> random;
+    private final Map<String, Lanes> lanes = new ConcurrentHashMap<>();
+    private volatile @Nullable ChangeDispatcher dispatcher;
+
+    /** Divides the bandwidth of a remote among the gateways. */
+    @FunctionalInterface
+    public interface Bandwidths {
+        /** This gateway's part; null if there is no limit. */
+        @Nullable
+        Throttle of(String remote, long bytesPerSecond);
+    }
+
+    public Replications(Site site, ChangeLogs logs, Bandwidths bandwidths, Supplier<RandomGenerator> random) {
+        this.site = site;
+        this.logs = logs;
+        this.bandwidths = bandwidths;
+        this.random = random;
+    }
+
+    public Site site() {
+        return site;
+    }
+
+    /** The rules of a bucket. They are in effect when they are returned. */
+    public ReplicationRules of(Bucket bucket) throws RequestException {
+        site.subscriptions().buckets().settle(bucket);
+        return site.subscriptions().of(bucket).replication();
+    }
+
+    /** Replaces the whole configuration. See {@link #set}. */
+    public void replace(Bucket bucket, String role, Map<RemoteBucket, List<ReplicationRule>> rules)
+            throws RequestException {
+        change(bucket, role, rules, _ -> true);
+    }
+
+    /**
+     * Adds a destination or replaces its rules, and keeps the other destinations. A new destination must answer, and must be able to take the bucket's
+     * versions; the error is otherwise InvalidRequest with the cause.
+     */
+    public void set(Bucket bucket, RemoteBucket to, List<ReplicationRule> rules) throws RequestException {
+        List<ReplicationDestination> others = of(site.metadata().again(bucket)).configured().stream()
+                .filter(one -> !one.bucket().equals(to))
+                .toList();
+        List<ReplicationRule> theirs =
+                others.stream().flatMap(one -> one.rules().stream()).toList();
+        if (theirs.stream().anyMatch(ReplicationRule::prefixOfRule)) {
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST,
+                    "The bucket's replication rules have no Filter, so they allow only one destination.");
+        }
+        int place = theirs.stream()
+                .mapToInt(rule -> Math.max(rule.place(), Objects.requireNonNullElse(rule.priority(), 0)) + 1)
+                .max()
+                .orElse(0);
+        change(
+                bucket,
+                others.isEmpty() ? "" : others.getFirst().role(),
+                Map.of(
+                        to,
+                        IntStream.range(0, rules.size())
+                                .mapToObj(i -> rules.get(i).ranked(place + i))
+                                .toList()),
+                to::equals);
+    }
+
+    /** Ends the replication to a destination, which keeps its replicas. */
+    public void remove(Bucket bucket, RemoteBucket to) throws RequestException {
+        change(bucket, "", Map.of(), to::equals);
+    }
+
+    private void change(
+            Bucket given,
+            String role,
+            Map<RemoteBucket, List<ReplicationRule>> wanted,
+            Predicate<RemoteBucket> replaced)
+            throws RequestException {
+        Bucket bucket = site.metadata().again(given);
+        if (wanted.isEmpty() && of(bucket).configured().isEmpty()) {
+            return;
+        }
+        site.subscriptions().buckets().requireVersion(KnownVersions.DISK_FAULTS);
+        if (!wanted.isEmpty() && bucket.versioning() != Versioning.ENABLED) {
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST,
+                    "Versioning must be 'Enabled' on the bucket to apply a replication configuration");
+        }
+        List<ReplicationDestination> known = of(bucket).destinations();
+        List<ReplicationDestination> destinations = new ArrayList<>();
+        List<ReplicationDestination> added = new ArrayList<>();
+        for (Map.Entry<RemoteBucket, List<ReplicationRule>> one : wanted.entrySet()) {
+            ReplicationDestination before = known.stream()
+                    .filter(other -> other.bucket().equals(one.getKey()))
+                    .findFirst()
+                    .orElse(null);
+            if (before != null && before.kind() == ReplicationDestination.Kind.WRITE_BACK) {
+                throw new RequestException(
+                        RequestError.INVALID_REQUEST,
+                        "The bucket is adopting " + one.getKey() + ", so it cannot also replicate to it.");
+            }
+            destinations.add(define(bucket, one.getKey(), role, one.getValue(), before));
+            if (before == null) {
+                added.add(destinations.getLast());
+            }
+        }
+        // Two buckets that choose at the same time may take the same lane, and at least one of them then sees that.
+        Set<Integer> taken = lanesOf(bucket, added);
+        while (true) {
+            int lane = store(bucket, destinations, replaced, taken);
+            taken = lanesOf(bucket, added);
+            if (lane == 0 || !taken.contains(lane)) {
+                return;
+            }
+        }
+    }
+
+    private ReplicationDestination define(
+            Bucket bucket,
+            RemoteBucket to,
+            String role,
+            List<ReplicationRule> rules,
+            @Nullable ReplicationDestination before)
+            throws RequestException {
+        long now = site.metadata().idClock().millis();
+        List<ReplicationRule> dated = rules.stream()
+                .map(rule -> rule.with(
+                        rule.place(),
+                        (before == null ? Stream.<ReplicationRule>empty() : before.rules().stream())
+                                .filter(old -> old.enabled() && old.filter().equals(rule.filter()))
+                                .mapToLong(ReplicationRule::sinceMillis)
+                                .min()
+                                .orElse(now)))
+                .toList();
+        if (before != null) {
+            return new ReplicationDestination(to, before.kind(), before.generation(), role, dated);
+        }
+        ReplicationDestination.Generation generation = new ReplicationDestination.Generation(now, false);
+        ReplicationDestination coffer =
+                new ReplicationDestination(to, ReplicationDestination.Kind.COFFER, generation, role, dated);
+        try {
+            try {
+                Link.to(site, bucket, coffer).check();
+                return coffer;
+            } catch (RemoteException e) {
+                if (!NOT_COFFER.contains(e.status())) {
+                    throw e;
+                }
+            }
+            ReplicationDestination foreign =
+                    new ReplicationDestination(to, ReplicationDestination.Kind.FOREIGN, generation, role, dated);
+            Link.to(site, bucket, foreign).check();
+            return foreign;
+        } catch (IOException e) {
+            throw unusable(to, e);
+        }
+    }
+
+    private static RequestException unusable(RemoteBucket to, IOException cause) {
+        return new RequestException(
+                RequestError.INVALID_REQUEST, "The destination " + to + " cannot be used: " + Attempts.describe(cause));
+    }
+
+    private Set<Integer> lanesOf(Bucket bucket, List<ReplicationDestination> destinations) throws RequestException {
+        Set<Integer> taken = new HashSet<>();
+        for (ReplicationDestination destination : destinations) {
+            try {
+                if (destination.kind() == ReplicationDestination.Kind.COFFER) {
+                    taken.add(Link.to(site, bucket, destination).check().lane());
+                }
+            } catch (IOException e) {
+                throw unusable(destination.bucket(), e);
+            }
+        }
+        return taken.size() < Subscription.LANES ? taken : Set.of();
+    }
+
+    /** Returns the bucket's lane. */
+    private int store(
+            Bucket bucket,
+            List<ReplicationDestination> destinations,
+            Predicate<RemoteBucket> replaced,
+            Set<Integer> taken)
+            throws RequestException {
+        Bucket changed = site.subscriptions().change(bucket, before -> {
+            int lane = before.stream().mapToInt(Subscription::lane).max().orElse(0);
+            while (lane == 0 || taken.contains(lane)) {
+                lane = 1 + random.get().nextInt(Subscription.LANES);
+            }
+            List<ReplicationDestination> all =
+                    new ArrayList<>(ReplicationRules.of(before).destinations());
+            all.removeIf(one -> one.kind() != ReplicationDestination.Kind.WRITE_BACK && replaced.test(one.bucket()));
+            all.addAll(destinations);
+            List<Subscription> subscriptions = new ArrayList<>();
+            for (ReplicationDestination one : all) {
+                subscriptions.add(one.subscription(one.kind() == ReplicationDestination.Kind.COFFER ? lane : 0));
+            }
+            return Subscriptions.replace(
+                    before, one -> one.consumer().startsWith(ReplicationDestination.CONSUMER_PREFIX), subscriptions);
+        });
+        wake();
+        return site.subscriptions().of(changed).lane();
+    }
+
+    /** Checks every version that the rules cover at the destination, replicas included, and sends the missing ones. */
+    public void resync(Bucket bucket, RemoteBucket to) throws RequestException {
+        long now = site.metadata().idClock().millis();
+        site.subscriptions()
+                .change(
+                        bucket,
+                        before -> before.stream()
+                                .map(one -> {
+                                    if (!one.consumer().equals(ReplicationDestination.CONSUMER_PREFIX + to)) {
+                                        return one;
+                                    }
+                                    ReplicationDestination old = ReplicationDestination.decode(one.definition());
+                                    ReplicationDestination.Generation next = new ReplicationDestination.Generation(
+                                            Math.max(now, old.generation().millis() + 1), true);
+                                    return new ReplicationDestination(to, old.kind(), next, old.role(), old.rules())
+                                            .subscription(one.lane());
+                                })
+                                .toList());
+        wake();
+    }
+
+    /** The state of each destination of a bucket, including the old store of an adoption. */
+    public List<DestinationStatus> status(Bucket bucket) throws RefusedException, RequestException {
+        List<DestinationStatus> all = new ArrayList<>();
+        GroupId group = ChangeLogs.groupsOf(bucket).getFirst();
+        List<ChangeLogsReply.Consumer> consumers = logs.of(bucket).stream()
+                .flatMap(log -> log.consumers().stream())
+                .toList();
+        for (Subscription subscription : site.subscriptions().of(bucket).all()) {
+            if (subscription.consumer().startsWith(ReplicationDestination.CONSUMER_PREFIX)) {
+                all.add(DestinationStatus.of(
+                        ReplicationDestination.decode(subscription.definition()),
+                        subscription.definition(),
+                        consumers.stream()
+                                .filter(one -> one.cursor().consumer().equals(subscription.consumer()))
+                                .findFirst()
+                                .orElse(null),
+                        ReplicationProgress.decode(logs.progress(group, bucket.id(), subscription.consumer()))));
+            }
+        }
+        return all;
+    }
+
+    /** Compares one page of a bucket with a destination. Begin at {@link Comparison.Position#START}. */
+    public Comparison verify(
+            Bucket bucket, ReplicationDestination destination, Comparison.Position from, boolean content)
+            throws IOException, RequestException {
+        Comparison comparison = new Comparison(site, bucket, destination, from, content);
+        Link.to(site, bucket, destination).compare(comparison);
+        return comparison;
+    }
+
+    /** The limits of this gateway's transfers to and from a remote; the name is empty for this cluster. */
+    public Lanes lanes(String remote) {
+        return lanes.computeIfAbsent(
+                remote,
+                _ -> new Lanes(() -> bandwidths.of(remote, site.remotes().knownBandwidth(remote)), counts.bytes));
+    }
+
+    private void wake() {
+        ChangeDispatcher started = dispatcher;
+        if (started != null) {
+            started.wake();
+        }
+    }
+
+    public AutoCloseable start(Scheduler scheduler, NodeId self, GatewayShare.Source share) {
+        ChangeDispatcher started = new ChangeDispatcher(
+                JobKind.REPLICATION,
+                site.metadata(),
+                logs,
+                consumers((bucket, destination) -> Link.to(site, bucket, destination)),
+                share,
+                self);
+        dispatcher = started;
+        return started.start(scheduler);
+    }
+
+    ChangeDispatcher.Consumers consumers(ReplicationTurn.Links links) {
+        ReplicationTurn.Parts parts = new ReplicationTurn.Parts(site, links, this::lanes, counts);
+        return new ChangeDispatcher.Consumers() {
+            @Override
+            public boolean includes(String consumer) {
+                return consumer.startsWith(ReplicationDestination.CONSUMER_PREFIX);
+            }
+
+            @Override
+            public void takeTurn(Turn turn) throws RefusedException, RequestException, InterruptedException {
+                ReplicationTurn.take(parts, turn);
+            }
+
+            @Override
+            public long oldestMillis(GroupId group, BucketId bucket, ChangeLogsReply.Consumer consumer, long nowMillis)
+                    throws RefusedException, RequestException {
+                return DestinationStatus.oldestMillis(
+                        consumer,
+                        ReplicationProgress.decode(
+                                logs.progress(group, bucket, consumer.cursor().consumer())));
+            }
+        };
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return counts.metrics();
+    }
+}

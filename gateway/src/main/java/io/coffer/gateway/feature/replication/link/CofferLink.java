@@ -1,0 +1,280 @@
+package io.coffer.gateway.feature.replication.link;
+
+import io.coffer.common.codec.Messages;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Provenance;
+import io.coffer.common.metadata.replica.ReplicaCommand;
+import io.coffer.common.metadata.replica.ReplicationDestination;
+import io.coffer.common.metadata.replica.ReplicationRule;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.StorageClasses;
+import io.coffer.gateway.feature.replication.transfer.Attempts;
+import io.coffer.gateway.feature.replication.transfer.Lanes;
+import io.coffer.gateway.feature.replication.transfer.Pace;
+import io.coffer.gateway.feature.replication.transfer.Piece;
+import io.coffer.gateway.feature.replication.transfer.Reopened;
+import io.coffer.gateway.store.object.SealedRun;
+import io.coffer.gateway.store.object.StoredVersions;
+import io.coffer.gateway.store.remote.RemoteException;
+import io.coffer.proto.metadata.ReplicaMessages;
+import io.coffer.proto.metadata.ReplicaMessages.ReplicaAnswer;
+import io.coffer.proto.metadata.ReplicaMessages.ReplicaBucket;
+import io.coffer.proto.metadata.ReplicaMessages.ReplicaQuestion;
+import io.coffer.proto.metadata.ReplicaMessages.ReplicaRequest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Sends versions to a Coffer, which keeps their ids, dates, parts and encryption. They may arrive in any order. */
+public record CofferLink(Site site, Bucket bucket, ReplicationDestination destination, Peer peer) implements Link {
+    @Override
+    public Facts check() throws IOException, RequestException {
+        ReplicaBucket there = describe(ReplicaQuestion.getDefaultInstance());
+        if (there.getIdentity().equals(site.identityOf(bucket))) {
+            throw new RemoteException("the destination is the source bucket itself");
+        }
+        if (!there.getVersioned()) {
+            throw new RemoteException("the destination bucket must have versioning enabled");
+        }
+        if (bucket.settings().partition().lock().enabled() && !there.getLocks()) {
+            throw new RemoteException("the destination bucket must have Object Lock enabled, as the source has");
+        }
+        return new Facts(there.getLane());
+    }
+
+    private ReplicaBucket describe(ReplicaQuestion question) throws IOException, RequestException {
+        byte[] answer = Attempts.repeating(() -> peer.describe(question.toByteArray()));
+        try {
+            ReplicaBucket there = Messages.parse(ReplicaBucket.parser(), ByteBuffer.wrap(answer));
+            if (!there.getIdentity().isEmpty()) {
+                return there;
+            }
+        } catch (IllegalArgumentException e) {
+            // Another kind of server has answered.
+        }
+        throw new RemoteException(RequestError.NOT_IMPLEMENTED.status(), "", "the destination is not a Coffer");
+    }
+
+    static boolean isSealed(ObjectVersion version) {
+        Encryption encryption = version.attributes().encryption();
+        return encryption != null && encryption.method() == Encryption.Method.CUSTOMER_KEY;
+    }
+
+    @Override
+    public List<ReplicaCommand.VersionReceipt> send(ObjectVersion version, Pace pace)
+            throws IOException, RequestException {
+        ReplicaRequest head = head(version);
+        if (version.parts() > 0 || version.size() > Piece.BYTES) {
+            sendParts(version, head, pace);
+        } else {
+            boolean isNew = version.provenance().source() != Provenance.Source.COFFER
+                    && destination.receipt(version) == null
+                    && version.provenance().revision() == 0;
+            boolean asksFirst = version.deleteMarker() || version.size() > Lanes.SMALL_BYTES || !isNew;
+            if (!asksFirst || !call(head, 0, InputStream::nullInputStream, pace).getPresent()) {
+                sendRange(version, head.toBuilder().setStep(ReplicaRequest.Step.WHOLE), 0, version.size(), pace);
+            }
+        }
+        return List.of(destination.receiptFor(version, false, null, ""));
+    }
+
+    /** The storage class belongs to a site, so a replica has that of its rule. */
+    private ReplicaRequest head(ObjectVersion version) throws RequestException {
+        ReplicationRule.Replicas options =
+                Objects.requireNonNull(destination.ruleFor(version)).replicas();
+        Map<String, String> headers = new HashMap<>(version.attributes().headers());
+        headers.remove(StorageClasses.HEADER);
+        if (!options.storageClass().isEmpty()
+                && !options.storageClass().equals(StorageClasses.STANDARD)
+                && !version.deleteMarker()) {
+            headers.put(StorageClasses.HEADER, options.storageClass());
+        }
+        Encryption encryption = version.attributes().encryption();
+        if (encryption != null && encryption.method() == Encryption.Method.MANAGED_KEY) {
+            String key =
+                    options.kmsKey().isEmpty() ? site.encryption().portableName(encryption.key()) : options.kmsKey();
+            encryption = new Encryption(
+                    encryption.method(), key, encryption.context(), encryption.bucketKey(), encryption.keyCheck());
+        }
+        Provenance provenance = version.provenance().arrivedAt(0);
+        return ReplicaRequest.newBuilder()
+                .setVersion(version.with(
+                                version.owner(),
+                                version.attributes().withHeaders(headers).withEncryption(encryption),
+                                provenance)
+                        .toMessage())
+                .setKeyRequired(!options.kmsKey().isEmpty())
+                .build();
+    }
+
+    private void sendParts(ObjectVersion version, ReplicaRequest head, Pace pace) throws IOException, RequestException {
+        ReplicaAnswer offer = call(
+                head.toBuilder().setStep(ReplicaRequest.Step.OFFER_PARTS).build(),
+                0,
+                InputStream::nullInputStream,
+                pace);
+        if (offer.getPresent()) {
+            return;
+        }
+        StoredVersions versions = site.objects().versions();
+        List<Piece> pieces;
+        if (version.parts() > 0) {
+            pieces = Piece.ofParts(versions.parts(bucket, version));
+        } else if (isSealed(version)) {
+            pieces = Piece.ofSizes(versions.runs(bucket, version, 0, version.size()).stream()
+                    .map(DataRun::length)
+                    .toList());
+        } else {
+            pieces = Piece.cut(version.size());
+        }
+        Set<Integer> arrived = Set.copyOf(offer.getPartsList());
+        ReplicaRequest.Builder ofUpload = head.toBuilder().setUpload(offer.getUpload());
+        for (Piece piece : pieces) {
+            if (!arrived.contains(piece.part().number())) {
+                sendRange(
+                        version,
+                        ofUpload.clone()
+                                .setStep(ReplicaRequest.Step.PART)
+                                .setPart(piece.part().toMessage()),
+                        piece.offset(),
+                        piece.size(),
+                        pace);
+            }
+        }
+        ofUpload.setStep(ReplicaRequest.Step.COMPLETE).getPartBuilder().setNumber(pieces.size());
+        call(ofUpload.build(), 0, InputStream::nullInputStream, pace);
+    }
+
+    private void sendRange(ObjectVersion version, ReplicaRequest.Builder head, long offset, long length, Pace pace)
+            throws IOException, RequestException {
+        StoredVersions versions = site.objects().versions();
+        if (isSealed(version)) {
+            List<DataRun> runs = versions.runs(bucket, version, offset, length);
+            runs.forEach(run -> head.addRuns(ReplicaFrame.encode(SealedRun.of(run))));
+            long stored = head.getRunsList().stream()
+                    .mapToLong(ReplicaMessages.SealedRun::getStoredLength)
+                    .sum();
+            call(head.build(), stored, () -> versions.openSealed(bucket, version, runs), pace);
+        } else {
+            call(
+                    head.build(),
+                    length,
+                    () -> versions.open(
+                            bucket, version, offset, length, site.encryption().ofOwnRead(bucket, version)),
+                    pace);
+        }
+    }
+
+    private ReplicaAnswer call(ReplicaRequest head, long dataBytes, Attempts.Call<InputStream> data, Pace pace)
+            throws IOException, RequestException {
+        try (Reopened frames = new Reopened(() -> pace.limited(ReplicaFrame.write(head, data.run())))) {
+            byte[] body = Attempts.repeating(() -> frames.during(
+                    () -> peer.send(head.getVersion().getKey(), ReplicaFrame.length(head, dataBytes), frames)));
+            ReplicaAnswer answer = ReplicaAnswer.parseFrom(body);
+            if (!answer.getPresent() && head.getStep() != ReplicaRequest.Step.OFFER && !answer.hasUpload()) {
+                throw new RemoteException("the destination has not confirmed the replica");
+            }
+            return answer;
+        }
+    }
+
+    /** Both sides list the same range, and the shorter list ends the page. */
+    @Override
+    public void compare(Comparison comparison) throws IOException, RequestException {
+        Comparison.Position from = comparison.position();
+        List<ObjectVersion> here =
+                site.objects().versions().list(bucket, "", from.key(), from.version(), Comparison.PAGE);
+        ReplicaBucket listed = describe(ReplicaQuestion.newBuilder()
+                .setAfterKey(from.key())
+                .setAfterVersion(from.version())
+                .setLimit(Comparison.PAGE)
+                .build());
+        TreeMap<Comparison.Position, ObjectVersion> ours = byPosition(here);
+        TreeMap<Comparison.Position, ObjectVersion> theirs =
+                byPosition(Messages.map(listed.getVersionsList(), ObjectVersion::fromMessage));
+        TreeSet<Comparison.Position> all = new TreeSet<>(ours.keySet());
+        all.addAll(theirs.keySet());
+        Optional<Comparison.Position> end = Stream.concat(
+                        here.size() < Comparison.PAGE
+                                ? Stream.empty()
+                                : Stream.of(Comparison.Position.of(here.getLast())),
+                        listed.getLastKey().isEmpty()
+                                ? Stream.empty()
+                                : Stream.of(new Comparison.Position(listed.getLastKey(), listed.getLastVersion(), 0)))
+                .min(Comparator.naturalOrder());
+        for (Comparison.Position position : end.isPresent() ? all.headSet(end.get(), true) : all) {
+            if (!compare(comparison, ours.get(position), theirs.get(position))) {
+                return;
+            }
+        }
+        comparison.endPage(end.orElse(null));
+    }
+
+    private static TreeMap<Comparison.Position, ObjectVersion> byPosition(List<ObjectVersion> versions) {
+        TreeMap<Comparison.Position, ObjectVersion> sorted = new TreeMap<>();
+        versions.forEach(version -> sorted.put(Comparison.Position.of(version), version));
+        return sorted;
+    }
+
+    private boolean compare(Comparison comparison, @Nullable ObjectVersion here, @Nullable ObjectVersion there)
+            throws IOException, RequestException {
+        if (here == null) {
+            if (there != null && destination.ruleFor(there) != null) {
+                comparison.onlyThere(there);
+            }
+            return true;
+        }
+        if (!destination.covers(here)) {
+            return true;
+        }
+        if (there == null) {
+            return comparison.judge(here, "it is missing", null);
+        }
+        return comparison.judge(here, difference(here, there), (offset, length) -> peer.open(there, offset, length));
+    }
+
+    private String difference(ObjectVersion here, ObjectVersion there) {
+        ObjectAttributes ours = here.attributes();
+        ObjectAttributes theirs = there.attributes();
+        if (here.deleteMarker() != there.deleteMarker()
+                || here.size() != there.size()
+                || !here.etag().equals(there.etag())
+                || here.parts() != there.parts()
+                || !Objects.equals(here.checksum(), there.checksum())) {
+            return "its size, ETag, parts or checksum differ";
+        }
+        if (!ours.userMetadata().equals(theirs.userMetadata())
+                || !withoutClass(ours).equals(withoutClass(theirs))) {
+            return "its metadata differ";
+        }
+        if (ours.encryption() != null
+                && (theirs.encryption() == null
+                        || ours.encryption().method() != theirs.encryption().method())) {
+            return "its encryption differs";
+        }
+        return Comparison.ofChanges(
+                ours, theirs.tags(), theirs.lock(), site.metadata().idClock().millis());
+    }
+
+    private static Map<String, String> withoutClass(ObjectAttributes attributes) {
+        Map<String, String> headers = new HashMap<>(attributes.headers());
+        headers.remove(StorageClasses.HEADER);
+        return headers;
+    }
+}

@@ -1,0 +1,129 @@
+package io.coffer.gateway.feature.replication.link;
+
+import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.header.LockHeaders;
+import io.coffer.gateway.store.remote.RemoteClient;
+import io.coffer.gateway.store.remote.RemoteException;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.ResponseInputStream;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+import software.amazon.awssdk.services.s3.model.ObjectLockLegalHoldStatus;
+import software.amazon.awssdk.services.s3.model.Tag;
+
+/** A bucket of any S3 store. A version id is empty where the store gives none. Thread-safe; blocks. */
+public record ForeignBucket(RemoteClient client, String name) {
+    /** The user metadata by which a copy names the bucket and the version that it was made from. */
+    public static final String ORIGIN = "coffer-origin";
+
+    private static final int NOT_FOUND = 404;
+
+    static @Nullable String orNull(String versionId) {
+        return versionId.isEmpty() ? null : versionId;
+    }
+
+    /** Null if there is no such object. */
+    public @Nullable HeadObjectResponse head(String key, String versionId) throws RemoteException {
+        try {
+            return client.call(s3 -> s3.headObject(b -> b.bucket(name).key(key).versionId(orNull(versionId))));
+        } catch (RemoteException e) {
+            if (e.status() == NOT_FOUND) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    /** Whether a delete marker with this id exists. */
+    boolean hasMarker(String key, String versionId) throws RemoteException {
+        try {
+            return versionId.isEmpty() || head(key, versionId) != null;
+        } catch (RemoteException e) {
+            if (e.status() == RequestError.METHOD_NOT_ALLOWED.status()) {
+                return true;
+            }
+            throw e;
+        }
+    }
+
+    /** A store without tags has none. */
+    public Map<String, String> tags(String key, String versionId) throws RemoteException {
+        try {
+            return client
+                    .call(s3 -> s3.getObjectTagging(b -> b.bucket(name).key(key).versionId(orNull(versionId))))
+                    .tagSet()
+                    .stream()
+                    .collect(Collectors.toMap(Tag::key, Tag::value, (first, _) -> first));
+        } catch (RemoteException e) {
+            if (e.status() == RequestError.NOT_IMPLEMENTED.status()) {
+                return Map.of();
+            }
+            throw e;
+        }
+    }
+
+    public static VersionLock lockOf(HeadObjectResponse head) {
+        RetentionMode mode = LockHeaders.modeOf(String.valueOf(head.objectLockModeAsString()))
+                .orElse(null);
+        VersionLock hold = VersionLock.NONE.withHold(head.objectLockLegalHoldStatus() == ObjectLockLegalHoldStatus.ON);
+        return mode == null || head.objectLockRetainUntilDate() == null
+                ? hold
+                : hold.withRetention(mode, head.objectLockRetainUntilDate().toEpochMilli());
+    }
+
+    public static String unquoted(@Nullable String etag) {
+        return etag == null ? "" : etag.replace("\"", "");
+    }
+
+    /**
+     * A range of a version. Close the stream.
+     *
+     * @param etag that it must have; null for any
+     */
+    public InputStream open(String key, String versionId, @Nullable String etag, long offset, long length)
+            throws RemoteException {
+        if (length == 0) {
+            return InputStream.nullInputStream();
+        }
+        ResponseInputStream<GetObjectResponse> body = client.call(s3 -> s3.getObject(b -> b.bucket(name)
+                .key(key)
+                .versionId(orNull(versionId))
+                .ifMatch(etag == null ? null : '"' + etag + '"')
+                .range("bytes=" + offset + "-" + (offset + length - 1))));
+        if (!Objects.equals(body.response().contentLength(), length)
+                || (etag != null && !etag.equals(unquoted(body.response().eTag())))) {
+            body.abort();
+            throw new RemoteException(
+                    RequestError.PRECONDITION_FAILED.status(),
+                    "",
+                    "the store has answered with other bytes than those of the version");
+        }
+        return new FilterInputStream(body) {
+            private long left = length;
+
+            @Override
+            public int read(byte[] into, int at, int most) throws IOException {
+                int count = client.call(_ -> in.read(into, at, most));
+                left -= Math.max(0, count);
+                return count;
+            }
+
+            /** The pool would read the rest, to keep the connection. */
+            @Override
+            public void close() throws IOException {
+                if (left > 0) {
+                    body.abort();
+                }
+                in.close();
+            }
+        };
+    }
+}

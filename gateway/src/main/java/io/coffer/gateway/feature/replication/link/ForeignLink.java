@@ -1,0 +1,298 @@
+package io.coffer.gateway.feature.replication.link;
+
+import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Provenance;
+import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.replica.ReplicaCommand;
+import io.coffer.common.metadata.replica.ReplicationDestination;
+import io.coffer.common.metadata.replica.SourceEntry;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.VersionIds;
+import io.coffer.gateway.feature.replication.transfer.Pace;
+import io.coffer.gateway.store.remote.RemoteException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+import software.amazon.awssdk.services.s3.model.ObjectLockLegalHoldStatus;
+import software.amazon.awssdk.services.s3.model.Tag;
+
+/**
+ * Sends versions to a store that gives its own ids and dates. The versions of a key go oldest first, so that the newest ends on top. The id of each
+ * copy is stored before the next one is made, and no version is ever deleted there.
+ */
+public record ForeignLink(Site site, Bucket bucket, ReplicationDestination destination, ForeignBucket there)
+        implements Link {
+    private static final int FIRST_PAGE = 4;
+
+    @Override
+    public Facts check() throws IOException {
+        there.client().call(s3 -> s3.getBucketVersioning(b -> b.bucket(there.name())));
+        return new Facts(0);
+    }
+
+    /** The id of a version's copy, which may be gone; null if it has never had one. */
+    private @Nullable String copyOf(ObjectVersion version) {
+        if (destination.kind() == ReplicationDestination.Kind.WRITE_BACK
+                && version.provenance().source() == Provenance.Source.ADOPTION) {
+            return version.provenance().foreignId();
+        }
+        Provenance.Receipt receipt = destination.receipt(version);
+        return receipt == null ? null : receipt.copy();
+    }
+
+    @Override
+    public List<ReplicaCommand.VersionReceipt> send(ObjectVersion version, Pace pace)
+            throws IOException, RequestException {
+        String copy = copyOf(version);
+        if (copy != null && update(version, copy)) {
+            note(version, copy);
+            return List.of();
+        }
+        Order order = order(version);
+        List<Sent> unnoted = new ArrayList<>();
+        RemoteException failure = null;
+        for (VersionId id : order.missing()) {
+            ObjectVersion next = site.objects().versions().find(bucket, version.key(), new VersionSelector.Exact(id));
+            try {
+                if (next != null) {
+                    unnoted.add(new Sent(next, make(next, pace)));
+                }
+            } catch (RemoteException e) {
+                // Another version that is refused fails again in its own transfer.
+                if (e.status() / 100 != 4) {
+                    throw e;
+                }
+                failure = id.equals(version.version()) ? e : failure;
+            }
+            if (order.covered() == null) {
+                note(unnoted);
+            }
+        }
+        ObjectVersion covered = order.covered();
+        if (covered != null
+                && !unnoted.isEmpty()
+                && unnoted.getLast().version().version().compareTo(covered.version()) < 0) {
+            unnoted.add(new Sent(covered, write(covered, pace)));
+        }
+        note(unnoted);
+        if (failure != null) {
+            throw failure;
+        }
+        return List.of();
+    }
+
+    private record Sent(ObjectVersion version, String copy) {}
+
+    /**
+     * @param missing the versions of a key without a copy, oldest first
+     * @param covered the newest version with a copy if it is newer than a missing one; it is sent again, so that it stays the current one
+     */
+    private record Order(List<VersionId> missing, @Nullable ObjectVersion covered) {}
+
+    private Order order(ObjectVersion wanted) throws RequestException {
+        List<VersionId> missing = new ArrayList<>();
+        ObjectVersion covered = null;
+        List<ObjectVersion> page = site.objects().versions().list(bucket, wanted.key(), "", 0, FIRST_PAGE);
+        while (!page.isEmpty()) {
+            for (ObjectVersion version : page) {
+                int newer = version.version().compareTo(wanted.version());
+                Provenance.Receipt receipt = destination.receipt(version);
+                boolean copied = copyOf(version) != null
+                        && (receipt == null
+                                || receipt.generation()
+                                        == destination.generation().millis());
+                if (!version.key().equals(wanted.key()) || (copied && newer < 0)) {
+                    return new Order(missing.reversed(), covered);
+                }
+                if (newer == 0
+                        || (!copied
+                                && destination.isOutstanding(version, false)
+                                && !CofferLink.isSealed(version)
+                                && (receipt == null || !receipt.failed()))) {
+                    missing.add(version.version());
+                } else if (copied && covered == null) {
+                    covered = version;
+                }
+            }
+            page = site.objects()
+                    .versions()
+                    .list(
+                            bucket,
+                            wanted.key(),
+                            wanted.key(),
+                            page.getLast().version().sequence(),
+                            Comparison.PAGE);
+        }
+        return new Order(missing.reversed(), covered);
+    }
+
+    /** Returns the id of the copy. An earlier attempt may have made it without learning that. */
+    private String make(ObjectVersion version, Pace pace) throws IOException, RequestException {
+        if (!version.deleteMarker()) {
+            HeadObjectResponse newest = there.head(version.key(), "");
+            if (newest != null
+                    && upload(version, pace).origin().equals(newest.metadata().get(ForeignBucket.ORIGIN))) {
+                String copy = Objects.requireNonNullElse(newest.versionId(), "");
+                update(version, copy);
+                return copy;
+            }
+        }
+        return write(version, pace);
+    }
+
+    private String write(ObjectVersion version, Pace pace) throws IOException, RequestException {
+        if (version.deleteMarker()) {
+            return Objects.requireNonNullElse(delete(version.key()), "");
+        }
+        ForeignUpload upload = upload(version, pace);
+        String copy = upload.run();
+        if (upload.isInParts() && version.provenance().revision() > 0) {
+            update(version, copy);
+        }
+        return copy;
+    }
+
+    /** Deletes a key without naming a version, and returns the id of the delete marker if there is one. */
+    public @Nullable String delete(String key) throws RemoteException {
+        return there.client()
+                .call(s3 -> s3.deleteObject(b -> b.bucket(there.name()).key(key)))
+                .versionId();
+    }
+
+    private ForeignUpload upload(ObjectVersion version, Pace pace) {
+        return new ForeignUpload(site, bucket, destination, there, version, pace);
+    }
+
+    /** Gives a copy the version's tags, and its lock if that is stronger. Returns false if the copy is gone. */
+    private boolean update(ObjectVersion version, String copy) throws IOException {
+        String key = version.key();
+        if (version.deleteMarker()) {
+            return there.hasMarker(key, copy);
+        }
+        if (copy.isEmpty() && !version.latest()) {
+            return true;
+        }
+        HeadObjectResponse head = there.head(key, copy);
+        if (head == null) {
+            return false;
+        }
+        String id = ForeignBucket.orNull(copy);
+        if (version.provenance().stamps().tags() != 0) {
+            List<Tag> tags = version.attributes().tags().entrySet().stream()
+                    .map(tag -> Tag.builder()
+                            .key(tag.getKey())
+                            .value(tag.getValue())
+                            .build())
+                    .toList();
+            there.client()
+                    .call(s3 -> tags.isEmpty()
+                            ? s3.deleteObjectTagging(
+                                    b -> b.bucket(there.name()).key(key).versionId(id))
+                            : s3.putObjectTagging(b -> b.bucket(there.name())
+                                    .key(key)
+                                    .versionId(id)
+                                    .tagging(all -> all.tagSet(tags))));
+        }
+        long now = site.metadata().idClock().millis();
+        VersionLock ours = version.attributes().lock();
+        VersionLock theirs = ForeignBucket.lockOf(head);
+        if (!theirs.retainsLike(ours, now) && ours.retainsLike(theirs, now)) {
+            there.client()
+                    .call(s3 -> s3.putObjectRetention(b -> b.bucket(there.name())
+                            .key(key)
+                            .versionId(id)
+                            .retention(retention -> retention
+                                    .mode(String.valueOf(ours.mode()))
+                                    .retainUntilDate(ForeignUpload.until(ours)))));
+        }
+        if (ours.hold() && !theirs.hold()) {
+            there.client()
+                    .call(s3 -> s3.putObjectLegalHold(b -> b.bucket(there.name())
+                            .key(key)
+                            .versionId(id)
+                            .legalHold(hold -> hold.status(ObjectLockLegalHoldStatus.ON))));
+        }
+        return true;
+    }
+
+    private void note(List<Sent> sent) throws RequestException {
+        for (Sent one : sent) {
+            note(one.version(), one.copy());
+        }
+        sent.clear();
+    }
+
+    private void note(ObjectVersion version, String copy) throws RequestException {
+        boolean writtenBack = destination.kind() == ReplicationDestination.Kind.WRITE_BACK
+                && !copy.isEmpty()
+                && !copy.equals(VersionIds.NULL);
+        site.objects()
+                .replicas()
+                .note(
+                        bucket,
+                        List.of(destination.receiptFor(version, false, copy, "")),
+                        writtenBack ? List.of(new SourceEntry(version.key(), copy)) : List.of());
+    }
+
+    /** Asks for the copy of each version. The other objects of the destination are not listed. */
+    @Override
+    public void compare(Comparison comparison) throws IOException, RequestException {
+        Comparison.Position from = comparison.position();
+        List<ObjectVersion> page =
+                site.objects().versions().list(bucket, "", from.key(), from.version(), Comparison.PAGE);
+        for (ObjectVersion version : page) {
+            String copy = copyOf(version);
+            boolean expected = copy == null
+                    ? destination.isOutstanding(version, false)
+                    : destination.covers(version) && (!copy.isEmpty() || version.latest());
+            if (expected
+                    && !comparison.judge(
+                            version,
+                            copy == null ? "it is missing" : difference(version, copy),
+                            copy == null
+                                    ? null
+                                    : (offset, length) -> there.open(version.key(), copy, null, offset, length))) {
+                return;
+            }
+        }
+        comparison.endPage(page.size() < Comparison.PAGE ? null : Comparison.Position.of(page.getLast()));
+    }
+
+    private String difference(ObjectVersion version, String copy) throws IOException, RequestException {
+        if (version.latest() && !copy.equals(VersionIds.NULL)) {
+            HeadObjectResponse current = there.head(version.key(), "");
+            if (version.deleteMarker()
+                    ? current != null
+                    : current == null || (!copy.isEmpty() && !copy.equals(current.versionId()))) {
+                return version.deleteMarker() || there.head(version.key(), copy) != null
+                        ? "it is not the current version"
+                        : "it is missing";
+            }
+        }
+        if (version.deleteMarker()) {
+            return there.hasMarker(version.key(), copy) ? "" : "it is missing";
+        }
+        HeadObjectResponse head = there.head(version.key(), copy);
+        if (head == null) {
+            return "it is missing";
+        }
+        String origin = head.metadata().get(ForeignBucket.ORIGIN);
+        boolean isOther = version.provenance().source() != Provenance.Source.ADOPTION
+                && origin != null
+                && !origin.equals(upload(version, new Pace(null)).origin());
+        if (head.contentLength() != version.size() || isOther) {
+            return "it is another object";
+        }
+        return Comparison.ofChanges(
+                version.attributes(),
+                there.tags(version.key(), copy),
+                ForeignBucket.lockOf(head),
+                site.metadata().idClock().millis());
+    }
+}

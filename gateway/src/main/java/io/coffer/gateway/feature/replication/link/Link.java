@@ -1,0 +1,65 @@
+package io.coffer.gateway.feature.replication.link;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.replica.RemoteBucket;
+import io.coffer.common.metadata.replica.ReplicaCommand;
+import io.coffer.common.metadata.replica.ReplicationDestination;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.replication.transfer.Pace;
+import io.coffer.gateway.store.remote.RemoteClient;
+import io.coffer.gateway.store.remote.RemoteException;
+import java.io.IOException;
+import java.util.List;
+
+/** The way from one bucket to one destination. Thread-safe for different keys; blocks. */
+public interface Link {
+    /** Throws unless the destination answers and can take the bucket's versions. */
+    Facts check() throws IOException, RequestException;
+
+    /**
+     * Makes the destination have a version as it is now. A repetition changes nothing there.
+     *
+     * @return the receipts that the caller has to store
+     */
+    List<ReplicaCommand.VersionReceipt> send(ObjectVersion version, Pace pace) throws IOException, RequestException;
+
+    /** Compares the versions behind a position with those at the destination. */
+    void compare(Comparison comparison) throws IOException, RequestException;
+
+    /** @param lane that of the destination bucket; 0 for none */
+    record Facts(int lane) {}
+
+    /** Throws if the bucket's owner may not use the destination. */
+    static Link to(Site site, Bucket bucket, ReplicationDestination destination) throws IOException, RequestException {
+        RemoteBucket to = destination.bucket();
+        if (to.isLocal()) {
+            return new CofferLink(site, bucket, destination, Peer.local(site, ownBucket(site, bucket, to.bucket())));
+        }
+        RemoteClient client = site.remotes().client(to.remote());
+        if (destination.kind() != ReplicationDestination.Kind.WRITE_BACK
+                && !client.remote().isOpenTo(bucket.owner())) {
+            throw new RemoteException("there is no remote '" + to.remote() + "' for the bucket's account");
+        }
+        return destination.kind() == ReplicationDestination.Kind.COFFER
+                ? new CofferLink(site, bucket, destination, Peer.remote(client, to.bucket()))
+                : new ForeignLink(site, bucket, destination, new ForeignBucket(client, to.bucket()));
+    }
+
+    /** The bucket of this name, which must have the same owner as the source. */
+    static Bucket ownBucket(Site site, Bucket source, String name) throws IOException, RequestException {
+        try {
+            Bucket found =
+                    site.metadata().bucket(name, site.subscriptions().buckets().tenantOf(source));
+            if (found.owner().equals(source.owner())) {
+                return found;
+            }
+        } catch (RequestException e) {
+            if (e.error() != RequestError.NO_SUCH_BUCKET) {
+                throw e;
+            }
+        }
+        throw new RemoteException("the bucket's account has no bucket '" + name + "'");
+    }
+}

@@ -1,0 +1,126 @@
+package io.coffer.gateway.feature.replication.link;
+
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionChange;
+import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.request.AccessQuestion;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.AppendableObjects;
+import io.coffer.gateway.core.header.ContentHeaders;
+import io.coffer.gateway.core.header.Keys;
+import io.coffer.gateway.core.header.TagSet;
+import io.coffer.gateway.core.header.UserMetadata;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.core.switches.Switches;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Holds a replica to the rules of ordinary writes, so that replication is no way around a policy or a limit. */
+public final class ReplicaChecks {
+    public static final String REPLICATE_OBJECT = "s3:ReplicateObject";
+
+    private static final Pattern ETAG = Pattern.compile("[!#-~]{1,128}");
+    private static final int MAX_HEADER_CHARS = 16 << 10;
+
+    private ReplicaChecks() {}
+
+    /** AccessDenied unless the sender may replicate the version, and may also write it with its tags and its lock as a client. */
+    public static void requireAllowed(AccessCheck access, Request sender, Bucket bucket, ObjectVersion version)
+            throws RequestException {
+        if (version.deleteMarker()) {
+            access.require(question(sender, bucket, Set.of("s3:ReplicateDelete", "s3:DeleteObject"), null, null));
+            return;
+        }
+        access.require(question(sender, bucket, Set.of(REPLICATE_OBJECT, "s3:PutObject"), null, null));
+        ObjectAttributes attributes = version.attributes();
+        boolean retagged = version.provenance().stamps().tags() != 0;
+        if (retagged || !attributes.tags().isEmpty()) {
+            access.require(question(
+                    sender,
+                    bucket,
+                    Set.of("s3:PutObjectTagging"),
+                    retagged ? version.version().toString() : null,
+                    new VersionChange.Tags(attributes.tags())));
+        }
+        VersionLock lock = attributes.lock();
+        if (lock.mode() != null) {
+            access.require(question(
+                    sender,
+                    bucket,
+                    Set.of("s3:PutObjectRetention"),
+                    null,
+                    new VersionChange.Retention(lock.mode(), lock.untilMillis(), false)));
+        }
+        if (lock.hold()) {
+            access.require(
+                    question(sender, bucket, Set.of("s3:PutObjectLegalHold"), null, new VersionChange.LegalHold(true)));
+        }
+    }
+
+    static boolean mayGrant(AccessCheck access, Request sender, Bucket bucket, ObjectVersion version)
+            throws RequestException {
+        AccessControlList acl =
+                Objects.requireNonNullElse(version.attributes().acl(), new AccessControlList(List.of()));
+        String versionId = version.provenance().stamps().acl() == 0
+                ? null
+                : version.version().toString();
+        return access.ask(question(sender, bucket, Set.of("s3:PutObjectAcl"), versionId, new VersionChange.Grants(acl)))
+                != null;
+    }
+
+    private static AccessQuestion question(
+            Request sender,
+            Bucket bucket,
+            Set<String> actions,
+            @Nullable String versionId,
+            @Nullable VersionChange change) {
+        return new AccessQuestion(sender, actions, sender.target(), bucket, versionId, change);
+    }
+
+    /** Refuses a description that no client could have written. */
+    public static void requireWellFormed(ObjectVersion version, Switches switches) throws RequestException {
+        Keys.checkNew(version.key(), switches.get(Switch.KEY_NAMING));
+        ObjectAttributes attributes = version.attributes();
+        if (!attributes.tags().isEmpty()) {
+            switches.require(Switch.TAGGING);
+            TagSet.of(
+                    TagSet.Kind.OBJECT,
+                    attributes.tags().entrySet().stream()
+                            .map(tag -> new TagSet.Tag(tag.getKey(), tag.getValue()))
+                            .toList());
+        }
+        UserMetadata.checkSize(attributes.userMetadata());
+        Headers.Builder lines = new Headers.Builder();
+        attributes.headers().forEach(lines::add);
+        Map<String, String> storable = new HashMap<>(ContentHeaders.stored(lines.build()));
+        Optional.ofNullable(attributes.headers().get(AppendableObjects.TYPE))
+                .ifPresent(type -> storable.put(AppendableObjects.TYPE, type));
+        String text = String.join("", attributes.headers().values());
+        boolean wellFormed = storable.keySet().containsAll(attributes.headers().keySet())
+                && text.length() <= MAX_HEADER_CHARS
+                && text.chars().allMatch(c -> c == '\t' || (c >= ' ' && c != 0x7f && c <= 0xff))
+                && attributes.userMetadata().keySet().stream()
+                        .allMatch(name -> name.matches("[!#$%&'*+.^_`|~0-9a-z-]+"))
+                && version.size() >= 0
+                && version.parts() >= 0
+                && version.provenance().foreignId().matches("[!-~]{0,1024}")
+                && (version.deleteMarker() || ETAG.matcher(version.etag()).matches());
+        if (!wellFormed) {
+            throw new RequestException(
+                    RequestError.INVALID_ARGUMENT, "The version has a header, an id or an ETag that cannot be stored.");
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package io.coffer.gateway.feature.replication.link;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.codec.Messages;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Provenance;
+import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.upload.ObjectPart;
+import io.coffer.common.metadata.upload.Upload;
+import io.coffer.gateway.access.request.AccessQuestion;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.store.object.IncomingBody;
+import io.coffer.gateway.store.object.NewObject;
+import io.coffer.gateway.store.object.NewPart;
+import io.coffer.gateway.store.object.Replicas;
+import io.coffer.gateway.store.object.WriteEncryption;
+import io.coffer.gateway.store.payload.ExpectedDigests;
+import io.coffer.proto.metadata.ReplicaMessages.ReplicaAnswer;
+import io.coffer.proto.metadata.ReplicaMessages.ReplicaBucket;
+import io.coffer.proto.metadata.ReplicaMessages.ReplicaQuestion;
+import io.coffer.proto.metadata.ReplicaMessages.ReplicaRequest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Stores the replicas that another Coffer, or another bucket of this one, sends. Thread-safe; blocks. */
+public record ReplicaReceiver(Site site) {
+    /** The parameter that selects these requests. */
+    public static final String SUBRESOURCE = "coffer-replica";
+
+    /**
+     * Takes a {@link ReplicaFrame}, and returns the body of the answer.
+     *
+     * @param sender null for a bucket of this cluster with the same owner
+     */
+    public byte[] receive(Bucket bucket, String key, InputStream body, long length, @Nullable Request sender)
+            throws RequestException, IOException {
+        try {
+            ReplicaFrame frame;
+            ObjectVersion given;
+            try {
+                frame = ReplicaFrame.read(body, length);
+                given = ObjectVersion.fromMessage(frame.head().getVersion());
+            } catch (IllegalArgumentException e) {
+                throw ReplicaFrame.malformed();
+            }
+            if (!given.key().equals(key)) {
+                throw ReplicaFrame.malformed();
+            }
+            Switches switches = site.switches().ofBucket(bucket);
+            return step(bucket, admit(bucket, given, switches, sender), frame, switches, sender)
+                    .toByteArray();
+        } catch (IOException e) {
+            if (e.getCause() instanceof RequestException refusal) {
+                throw refusal;
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the version as this bucket is to have it. */
+    private ObjectVersion admit(Bucket bucket, ObjectVersion given, Switches switches, @Nullable Request sender)
+            throws RequestException {
+        ReplicaChecks.requireWellFormed(given, switches);
+        if (sender != null) {
+            ReplicaChecks.requireAllowed(site.access(), sender, bucket, given);
+        }
+        Provenance.Stamps stamps = given.provenance().stamps();
+        AccessControlList acl = given.attributes().acl();
+        boolean grants = (acl != null || stamps.acl() != 0)
+                && site.lists().takes(bucket, switches, acl)
+                && (sender == null || ReplicaChecks.mayGrant(site.access(), sender, bucket, given));
+        return given.with(
+                bucket.owner(),
+                given.attributes().withAcl(grants ? acl : null),
+                Provenance.of(Provenance.Source.COFFER, given.provenance().foreignId())
+                        .with(new Provenance.Stamps(stamps.tags(), stamps.hold(), grants ? stamps.acl() : 0)));
+    }
+
+    private ReplicaAnswer step(
+            Bucket bucket, ObjectVersion version, ReplicaFrame frame, Switches switches, @Nullable Request sender)
+            throws RequestException, IOException {
+        Replicas replicas = site.objects().replicas();
+        ReplicaRequest head = frame.head();
+        ReplicaAnswer.Builder answer = ReplicaAnswer.newBuilder().setPresent(true);
+        if (version.deleteMarker() && head.getStep() != ReplicaRequest.Step.OFFER) {
+            throw ReplicaFrame.malformed();
+        }
+        switch (head.getStep()) {
+            case OFFER, OFFER_PARTS -> {
+                frame.requireEnd();
+                answer.setPresent(replicas.offer(bucket, version));
+                if (!answer.getPresent() && head.getStep() == ReplicaRequest.Step.OFFER_PARTS) {
+                    Upload upload = replicas.upload(object(bucket, version, head, switches, sender), version);
+                    answer.setUpload(IdCodec.encode(upload.id()));
+                    replicas.parts(bucket, upload).forEach(part -> answer.addParts(part.number()));
+                }
+            }
+            case WHOLE -> replicas.put(object(bucket, version, head, switches, sender), version, bytes(frame, version));
+            case PART -> {
+                Upload upload = replicas.upload(bucket, version, IdCodec.upload(head.getUpload()));
+                Encryption method = upload.attributes().encryption();
+                WriteEncryption encryption = method == null
+                        ? site.encryption().none()
+                        : site.encryption().ofReplica(bucket, method, true, sender);
+                ObjectPart part = ObjectPart.fromMessage(head.getPart());
+                replicas.putPart(
+                        new NewPart(bucket, upload, part.number(), encryption, switches), part, bytes(frame, version));
+            }
+            case COMPLETE -> {
+                frame.requireEnd();
+                if (!replicas.offer(bucket, version)) {
+                    replicas.complete(
+                            bucket,
+                            version,
+                            replicas.upload(bucket, version, IdCodec.upload(head.getUpload())),
+                            head.getPart().getNumber());
+                }
+            }
+            case UNRECOGNIZED -> throw ReplicaFrame.malformed();
+        }
+        return answer.build();
+    }
+
+    private NewObject object(
+            Bucket bucket, ObjectVersion version, ReplicaRequest head, Switches switches, @Nullable Request sender)
+            throws RequestException {
+        WriteEncryption encryption =
+                site.encryption().ofReplica(bucket, version.attributes().encryption(), head.getKeyRequired(), sender);
+        return new NewObject(
+                bucket, version.key(), bucket.owner(), version.attributes(), encryption, WriteCondition.NONE, switches);
+    }
+
+    private static Replicas.Bytes bytes(ReplicaFrame frame, ObjectVersion version) {
+        return new Replicas.Bytes(
+                new IncomingBody(frame.data(), ExpectedDigests.NONE),
+                CofferLink.isSealed(version) ? frame.runs() : null);
+    }
+
+    /** Describes a bucket, with a page of its versions if the question asks for them. The sender sees only the keys that it may replicate. */
+    public byte[] describe(Bucket bucket, ByteBuffer body, @Nullable Request sender) throws RequestException {
+        site.subscriptions().buckets().requireVersion(KnownVersions.DISK_FAULTS);
+        ReplicaQuestion question;
+        try {
+            question = Messages.parse(ReplicaQuestion.parser(), body);
+        } catch (IllegalArgumentException e) {
+            throw ReplicaFrame.malformed();
+        }
+        ReplicaBucket.Builder answer = ReplicaBucket.newBuilder()
+                .setIdentity(site.identityOf(bucket))
+                .setVersioned(bucket.versioning() == Versioning.ENABLED)
+                .setLocks(bucket.settings().partition().lock().enabled())
+                .setLane(site.subscriptions().of(bucket).lane());
+        int limit = Math.clamp(question.getLimit(), 0, Query.MAX_PAGE);
+        if (limit == 0) {
+            return answer.build().toByteArray();
+        }
+        if (sender != null) {
+            site.access()
+                    .require(
+                            new AccessQuestion(sender, Set.of("s3:ListBucketVersions"), sender.target(), bucket, null));
+        }
+        List<ObjectVersion> page = site.objects()
+                .versions()
+                .list(bucket, "", question.getAfterKey(), Math.max(0, question.getAfterVersion()), limit);
+        for (ObjectVersion version : page) {
+            if (sender == null
+                    || site.access()
+                                    .ask(new AccessQuestion(
+                                            sender,
+                                            Set.of(ReplicaChecks.REPLICATE_OBJECT),
+                                            new Target.ObjectTarget(bucket.name(), version.key()),
+                                            bucket,
+                                            null))
+                            != null) {
+                answer.addVersions(version.with(
+                                version.owner(),
+                                version.attributes().withAcl(null),
+                                Provenance.of(
+                                        version.provenance().source(),
+                                        version.provenance().foreignId()))
+                        .toMessage());
+            }
+        }
+        if (page.size() == limit) {
+            answer.setLastKey(page.getLast().key())
+                    .setLastVersion(page.getLast().version().sequence());
+        }
+        return answer.build().toByteArray();
+    }
+}

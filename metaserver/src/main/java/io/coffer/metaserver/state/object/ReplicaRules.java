@@ -1,0 +1,280 @@
+package io.coffer.metaserver.state.object;
+
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.identity.CountReply;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.Provenance;
+import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.replica.FindSeen;
+import io.coffer.common.metadata.replica.ReplicaCommand;
+import io.coffer.common.metadata.replica.SourceEntry;
+import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.bucket.PartitionScope;
+import io.coffer.metaserver.state.bucket.Revisits;
+import io.coffer.metaserver.state.content.Content;
+import io.coffer.metaserver.store.Family;
+import io.coffer.metaserver.store.Keys;
+import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Rows;
+import io.coffer.metaserver.store.ScalarRows;
+import io.coffer.metaserver.store.Table;
+import io.coffer.metaserver.store.Transaction;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Applies the commands of replication and adoption. No replica deletes or replaces a version that a client of this cluster has written. */
+public final class ReplicaRules {
+    /** The clock of another site may be ahead by so much. New versions of a key are dated after its replicas. */
+    private static final Duration MAX_AHEAD = Duration.ofDays(1);
+
+    private static final long MICROS_PER_MILLI = 1000;
+    private static final int MAX_BATCH = 1000;
+
+    /** By bucket and entry of an adopted store: the sequence of its version, or {@link FindSeen.Seen#SKIPPED}. */
+    private static final Table<Long> SEEN = new Table<>(Family.RECLAIM, ScalarRows.NUMBER);
+
+    private static final byte SEEN_PART = 0x20;
+
+    private final ContentRules contents;
+    private final Assembler assembler;
+
+    /** Ends an upload, and returns its parts as content. */
+    @FunctionalInterface
+    public interface Assembler {
+        Content assemble(PartitionScope scope, ObjectVersion replica, Payload.Assembled parts) throws RefusedException;
+    }
+
+    public ReplicaRules(ContentRules contents, Assembler assembler) {
+        this.contents = contents;
+        this.assembler = assembler;
+    }
+
+    public Reply apply(Transaction tx, Stamp stamp, ReplicaCommand<?> command) throws RefusedException {
+        switch (command) {
+            case ReplicaCommand.PutReplica c ->
+                put(
+                        PartitionScope.enter(
+                                        tx, stamp, c.partition(), c.version().key())
+                                .logging(),
+                        c);
+            case ReplicaCommand.NoteReceipts c -> note(PartitionScope.enter(tx, stamp, c.partition()), c);
+            case ReplicaCommand.ForgetSeen(BucketId bucket) -> {
+                return forget(tx, bucket);
+            }
+        }
+        return Reply.DONE;
+    }
+
+    private void put(PartitionScope scope, ReplicaCommand.PutReplica c) throws RefusedException {
+        ObjectVersion given = c.version();
+        check(scope, given);
+        KeyVersions versions = new KeyVersions(scope, given.key());
+        if (!c.seenAs().isEmpty()) {
+            byte[] row = seen(scope.bucket(), new SourceEntry(given.key(), c.seenAs()));
+            if (scope.tx().get(SEEN, row) == null) {
+                scope.tx().put(SEEN, row, adopt(scope, versions, c));
+            }
+            return;
+        }
+        StoredVersion own = find(versions, given);
+        if (own == null) {
+            if (given.provenance().source() == Provenance.Source.ADOPTION) {
+                throw new RefusedException(Refusal.PRECONDITION_FAILED);
+            }
+            if (scope.partition().settings().versioning() != Versioning.ENABLED) {
+                throw new RefusedException(Refusal.INVALID_BUCKET_STATE);
+            }
+            insert(scope, versions, c);
+        } else if (own.deleteMarker() != given.deleteMarker()
+                || (c.payload() != null || given.provenance().source() == Provenance.Source.COFFER)
+                        && (own.size() != given.size() || !own.etag().equals(given.etag()))) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "The destination has another version with this id.");
+        } else if (c.payload() == null) {
+            ReplicaMerge.merge(scope, versions, own, given);
+        } else if (own.provenance().absent() && given.provenance().source() == Provenance.Source.ADOPTION) {
+            versions.store(new StoredVersion(
+                    own.sequence(),
+                    own.nullVersion(),
+                    false,
+                    own.owner(),
+                    own.etag(),
+                    own.size(),
+                    given.parts(),
+                    given.checksum(),
+                    own.attributes().withEncryption(given.attributes().encryption()),
+                    content(scope, c),
+                    own.provenance().withAbsent(false)));
+        } else {
+            throw new RefusedException(Refusal.PRECONDITION_FAILED);
+        }
+    }
+
+    private static void check(PartitionScope scope, ObjectVersion given) throws RefusedException {
+        Provenance.Stamps stamps = given.provenance().stamps();
+        long latest =
+                Math.max(Math.max(given.version().sequence(), stamps.tags()), Math.max(stamps.hold(), stamps.acl()));
+        if (latest / MICROS_PER_MILLI > scope.stamp().nowMillis() + MAX_AHEAD.toMillis()) {
+            throw new RefusedException(
+                    Refusal.INVALID_ARGUMENT, "The version is dated more than a day ahead of this cluster's clock.");
+        }
+        if (given.attributes().lock().forbidsDeletion(scope.stamp().nowMillis(), false)
+                && !scope.partition().settings().lock().enabled()) {
+            throw new RefusedException(
+                    Refusal.INVALID_ARGUMENT, "The version is locked, but the destination bucket has no Object Lock.");
+        }
+        ObjectRules.checkChecksum(given.checksum());
+    }
+
+    private static @Nullable StoredVersion find(KeyVersions versions, ObjectVersion given) {
+        if (!given.version().foreign().isEmpty()) {
+            return versions.find(new VersionSelector.Foreign(given.version().foreign()));
+        }
+        return versions.find(new VersionSelector.Exact(given.version()));
+    }
+
+    /** Returns the value of the entry's row. */
+    private long adopt(PartitionScope scope, KeyVersions versions, ReplicaCommand.PutReplica c)
+            throws RefusedException {
+        ObjectVersion given = c.version();
+        StoredVersion own = find(versions, given);
+        if (own != null && own.etag().equals(given.etag())) {
+            return own.sequence();
+        }
+        StoredVersion newest = versions.newest();
+        // Such a marker is the copy of one that was written back, and must not hide what clients have written since.
+        if (newest != null
+                && newest.provenance().source() != Provenance.Source.ADOPTION
+                && given.deleteMarker()
+                && given.version().sequence() > newest.sequence()) {
+            return FindSeen.Seen.SKIPPED;
+        }
+        StoredVersion replaced = given.nullVersion() ? versions.find(VersionSelector.NULL) : null;
+        if (replaced != null) {
+            if (replaced.provenance().source() != Provenance.Source.ADOPTION
+                    || replaced.sequence() > given.version().sequence()) {
+                return FindSeen.Seen.SKIPPED;
+            }
+            versions.remove(replaced, false);
+        } else if (!given.nullVersion() && scope.partition().settings().versioning() == Versioning.UNVERSIONED) {
+            throw new RefusedException(Refusal.INVALID_BUCKET_STATE);
+        }
+        return insert(scope, versions, c);
+    }
+
+    /** Returns the sequence, which is a later one if a version with another id has the same date. */
+    private long insert(PartitionScope scope, KeyVersions versions, ReplicaCommand.PutReplica c)
+            throws RefusedException {
+        ObjectVersion given = c.version();
+        long sequence = given.version().sequence();
+        while (versions.find(new VersionSelector.Exact(new VersionId(sequence))) != null) {
+            sequence++;
+        }
+        boolean nullVersion = given.nullVersion() && versions.find(VersionSelector.NULL) == null;
+        Provenance provenance = given.provenance().arrivedAt(scope.stamp().nowMillis());
+        StoredVersion version;
+        if (given.deleteMarker()) {
+            version = StoredVersion.deleteMarker(sequence, nullVersion, given.owner());
+        } else {
+            ObjectAttributes attributes = given.attributes();
+            if (!scope.partition().settings().lock().enabled()) {
+                attributes = attributes.withLock(VersionLock.NONE);
+            } else if (provenance.source() != Provenance.Source.ADOPTION) {
+                attributes = LockRules.ofNew(scope, attributes);
+            }
+            version = new StoredVersion(
+                    sequence,
+                    nullVersion,
+                    false,
+                    given.owner(),
+                    given.etag(),
+                    given.size(),
+                    given.parts(),
+                    given.checksum(),
+                    attributes,
+                    provenance.absent() ? Content.EMPTY : content(scope, c));
+        }
+        versions.insert(version.withProvenance(provenance));
+        return sequence;
+    }
+
+    private Content content(PartitionScope scope, ReplicaCommand.PutReplica c) throws RefusedException {
+        Payload payload = c.payload();
+        if (payload == null) {
+            throw new RefusedException(Refusal.NO_SUCH_VERSION);
+        }
+        if (payload instanceof Payload.Assembled parts) {
+            return assembler.assemble(scope, c.version(), parts);
+        }
+        if (c.version().parts() != 0) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "A multipart object must arrive in its parts.");
+        }
+        Revisits.noteWrite(scope, c.partition(), c.version().key(), payload);
+        return contents.take(scope, payload, c.version().size(), false);
+    }
+
+    private static void note(PartitionScope scope, ReplicaCommand.NoteReceipts c) throws RefusedException {
+        requireBatch(c.receipts().size() + c.skipped().size());
+        for (ReplicaCommand.VersionReceipt noted : c.receipts()) {
+            scope.checkKey(noted.key());
+            KeyVersions versions = new KeyVersions(scope, noted.key());
+            StoredVersion version = versions.find(new VersionSelector.Exact(noted.version()));
+            if (version != null) {
+                versions.store(version.withProvenance(version.provenance().with(noted.receipt())));
+            }
+        }
+        for (SourceEntry entry : c.skipped()) {
+            if (scope.tx().get(SEEN, seen(scope.bucket(), entry)) == null) {
+                scope.tx().put(SEEN, seen(scope.bucket(), entry), FindSeen.Seen.SKIPPED);
+            }
+        }
+    }
+
+    private static Reply forget(Transaction tx, BucketId bucket) {
+        List<byte[]> found = new ArrayList<>();
+        try (Rows<Long> rows = tx.scanPrefix(SEEN, seen(bucket, new byte[0]))) {
+            for (; rows.valid() && found.size() < MAX_BATCH; rows.next()) {
+                found.add(rows.key());
+            }
+        }
+        found.forEach(row -> tx.delete(SEEN, row));
+        return new CountReply(found.size());
+    }
+
+    public static Reply answer(Reader reader, FindSeen q) throws RefusedException {
+        requireBatch(q.entries().size());
+        return new FindSeen.Seen(q.entries().stream()
+                .map(entry ->
+                        Objects.requireNonNullElse(reader.get(SEEN, seen(q.bucket(), entry)), FindSeen.Seen.UNSEEN))
+                .toList());
+    }
+
+    private static void requireBatch(int size) throws RefusedException {
+        if (size > MAX_BATCH) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "a batch of " + size);
+        }
+    }
+
+    private static byte[] seen(BucketId bucket, SourceEntry entry) {
+        return seen(bucket, ObjectRows.foreignId(Keys.utf8(entry.key()), entry.name()));
+    }
+
+    private static byte[] seen(BucketId bucket, byte[] rest) {
+        return ByteBuffer.allocate(1 + Long.BYTES + rest.length)
+                .put(SEEN_PART)
+                .putLong(bucket.value())
+                .put(rest)
+                .array();
+    }
+}
