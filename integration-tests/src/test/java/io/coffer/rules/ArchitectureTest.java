@@ -232,6 +232,7 @@ final class ArchitectureTest {
                         "SharedSecret",
                         "VaultClient",
                         "ClusterLayout", // It and the next ones read their own stored data.
+                        "StoredInventories",
                         "EventRules",
                         "Remotes",
                         "ReplicationProgress",

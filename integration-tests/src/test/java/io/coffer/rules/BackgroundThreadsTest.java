@@ -52,6 +52,7 @@ final class BackgroundThreadsTest {
                         "Disks",
                         "KernelProbe",
                         "Rehearsal",
+                        "S3Target",
                         "ServerCommand",
                         "ServiceStatus");
     }

@@ -48,15 +48,15 @@ public final class Inventories implements Measured {
             AccessCheck access,
             ObjectEncryption encryption,
             SwitchSource switches,
-            RulesOf<LifecycleRules> lifecycle,
+            Lifecycles lifecycle,
             InstantSource clock,
             Supplier<RandomGenerator> random) {}
 
-    /** Finds rules of a bucket on which a column depends; null if it has none. */
+    /** Finds the lifecycle rules of a bucket; null if it has none. */
     @FunctionalInterface
-    public interface RulesOf<T> {
+    public interface Lifecycles {
         @Nullable
-        T of(Bucket bucket) throws RequestException;
+        LifecycleRules of(Bucket bucket) throws RequestException;
     }
 
     public Inventories(Parts parts) {
@@ -72,10 +72,12 @@ public final class Inventories implements Measured {
 
     /** NoSuchConfiguration if there is none. */
     public Inventory require(Bucket bucket, String id) throws RequestException {
-        return StoredInventories.require(of(bucket).stream()
-                .filter(one -> one.configuration().id().equals(id))
-                .findFirst()
-                .orElse(null));
+        return StoredInventories.require(
+                bucket,
+                of(bucket).stream()
+                        .filter(one -> one.configuration().id().equals(id))
+                        .findFirst()
+                        .orElse(null));
     }
 
     /** Adds or replaces an inventory, if the request's sender may. The first report of a new one is due at once. */
@@ -97,7 +99,7 @@ public final class Inventories implements Measured {
     /** The reports that were made stay. NoSuchConfiguration if there is no such inventory. */
     public void remove(Bucket bucket, String id) throws RequestException {
         stored.change(bucket, id, before -> {
-            StoredInventories.require(before);
+            StoredInventories.require(bucket, before);
             return null;
         });
     }
@@ -105,7 +107,7 @@ public final class Inventories implements Measured {
     /** Makes a report due that shows the bucket as it is now or later. NoSuchConfiguration, and InvalidBucketState if it is disabled. */
     public void order(Bucket bucket, String id) throws RequestException {
         stored.change(bucket, id, before -> {
-            Inventory found = StoredInventories.require(before);
+            Inventory found = StoredInventories.require(bucket, before);
             if (!found.configuration().enabled()) {
                 throw new RequestException(RequestError.INVALID_BUCKET_STATE, "The inventory is disabled.");
             }

@@ -93,7 +93,7 @@ final class Report implements AutoCloseable {
                 .change(
                         bucket,
                         due.configuration().id(),
-                        now -> StoredInventories.require(due.equals(now) ? now : null)
+                        now -> StoredInventories.require(bucket, due.equals(now) ? now : null)
                                 .with(own));
         keys = ReportKeys.of(source, due.configuration());
         listing = new SnapshotListing(
@@ -208,8 +208,8 @@ final class Report implements AutoCloseable {
     private Inventory update(UnaryOperator<Inventory> change) throws RequestException {
         AtomicReference<Inventory> changed = new AtomicReference<>(claimed);
         context.stored().change(source, claimed.configuration().id(), now -> {
-            changed.set(
-                    change.apply(StoredInventories.require(now != null && now.belongsTo(attempt.seed()) ? now : null)));
+            changed.set(change.apply(
+                    StoredInventories.require(source, now != null && now.belongsTo(attempt.seed()) ? now : null)));
             return changed.get();
         });
         return Objects.requireNonNull(changed.get());

@@ -9,6 +9,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.metadata.replica.ReplicationRules;
 import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.grants.Owners;
 import io.coffer.gateway.access.request.PublicBlocks;
@@ -23,6 +24,7 @@ import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.core.xml.AccessControlPolicy;
 import io.coffer.gateway.core.xml.InventoryConfiguration;
 import io.coffer.gateway.core.xml.InventoryConfiguration.Field;
+import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -32,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +55,7 @@ final class ReportRows {
     private final List<Field> fields;
     private final Switches switches;
     private final @Nullable LifecycleRules lifecycle;
+    private final ReplicationRules replication;
     private final @Nullable AccessControlList ofBucket;
     private final Map<AccountId, String> canonicalIds = new HashMap<>();
 
@@ -62,6 +66,7 @@ final class ReportRows {
         fields = configuration.fields().stream().sorted().toList();
         switches = parts.switches().ofBucket(bucket);
         lifecycle = parts.lifecycle().of(bucket);
+        replication = Subscriptions.of(parts.documents(), bucket).replication();
         ofBucket = parts.facts().acl(bucket);
     }
 
@@ -106,7 +111,7 @@ final class ReportRows {
             case STORAGE_CLASS ->
                 version.attributes().headers().getOrDefault(StorageClasses.HEADER, StorageClasses.STANDARD);
             case IS_MULTIPART_UPLOADED -> Boolean.toString(version.parts() > 0);
-            case REPLICATION_STATUS -> "";
+            case REPLICATION_STATUS -> Objects.toString(replication.status(version), "");
             case ENCRYPTION_STATUS ->
                 encryption == null
                         ? "NOT-SSE"

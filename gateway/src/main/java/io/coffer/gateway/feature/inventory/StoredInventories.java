@@ -74,9 +74,9 @@ final class StoredInventories {
     }
 
     /** NoSuchConfiguration if there is none. */
-    static Inventory require(@Nullable Inventory found) throws RequestException {
+    static Inventory require(Bucket bucket, @Nullable Inventory found) throws RequestException {
         if (found == null) {
-            throw new RequestException(RequestError.NO_SUCH_CONFIGURATION);
+            throw new RequestException(RequestError.NO_SUCH_CONFIGURATION).with("BucketName", bucket.name());
         }
         return found;
     }

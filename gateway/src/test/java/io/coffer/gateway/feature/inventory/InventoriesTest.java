@@ -232,6 +232,24 @@ class InventoriesTest {
     }
 
     @Test
+    void aVersionThatWaitsForReplicationIsPending() throws Exception {
+        owner.ok("PUT", "/copies", "");
+        owner.ok("PUT", "/copies?versioning", ENABLED);
+        owner.ok("PUT", "/data?versioning", ENABLED);
+        owner.ok(
+                "PUT",
+                "/data?replication",
+                "<ReplicationConfiguration><Role/><Rule><Prefix>a</Prefix><Status>Enabled</Status>"
+                        + "<Destination><Bucket>arn:aws:s3:::copies</Bucket></Destination></Rule></ReplicationConfiguration>");
+        store.pass(Duration.ofSeconds(1));
+        owner.ok("PUT", "/data/a", "");
+        owner.ok("PUT", "/data/b", "");
+        configure(document("Current", "<OptionalFields><Field>ReplicationStatus</Field></OptionalFields>"));
+        work();
+        assertThat(lastReport()).map(line -> line.replace("\"", "")).containsExactly("data,a,PENDING", "data,b,");
+    }
+
+    @Test
     void aReportShowsOneMomentAndAnOrderMeanwhileGetsAnother() throws Exception {
         List<String> before = fill(1010);
         configure(document("Current", ""));
