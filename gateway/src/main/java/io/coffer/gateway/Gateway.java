@@ -145,6 +145,7 @@ public final class Gateway implements Measured {
                         store.metadata,
                         store.places,
                         store.rewrites,
+                        store.tiers,
                         store.rootKeys,
                         access.shares,
                         features.accessLogs,

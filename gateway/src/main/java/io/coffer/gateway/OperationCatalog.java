@@ -61,6 +61,7 @@ import io.coffer.gateway.api.s3.operation.object.RenameObject;
 import io.coffer.gateway.api.s3.operation.replica.DescribeReplicas;
 import io.coffer.gateway.api.s3.operation.replica.MinioReplicas;
 import io.coffer.gateway.api.s3.operation.replica.PostReplica;
+import io.coffer.gateway.api.s3.operation.object.RestoreObject;
 import io.coffer.gateway.api.s3.operation.service.ListBuckets;
 import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.feature.accesslog.LogConfigurations;
@@ -74,6 +75,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.object.BucketService;
 import io.coffer.gateway.store.object.ObjectService;
+import io.coffer.gateway.store.tier.ClassCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -109,6 +111,7 @@ public final class OperationCatalog {
             PublicBlocks blocks,
             NewBuckets newBuckets,
             Protections protections,
+            ClassCatalog classes,
             ObjectEncryption encryption,
             Inventories inventories,
             LogConfigurations logs,
@@ -144,7 +147,7 @@ public final class OperationCatalog {
         AccessLists lists = new AccessLists(metadata, parts.documents(), accounts, parts.blocks());
         CopySources sources = new CopySources(metadata, objects, buckets, parts.access(), parts.switches());
         ObjectEncryption encryption = parts.encryption();
-        NewObjects described = new NewObjects(lists, encryption);
+        NewObjects described = new NewObjects(lists, encryption, parts.classes());
         ExpiryHeaders expiry = new ExpiryHeaders(parts.documents());
 
         offer(new ListBuckets(parts.buckets(), parts.access()), "");
@@ -166,13 +169,16 @@ public final class OperationCatalog {
         offer(new PostObject(put), WRITE_LIMITS);
         offer(
                 put,
-                WRITE_LIMITS + "; storage classes are labels, and those that need a restore are refused; " + APPENDS);
+                WRITE_LIMITS
+                        + "; a [storage class](../use/tiering.md) that the operator has not defined is a label, or is refused if it needs a restore; "
+                        + APPENDS);
         offer(new GetObject(objects, buckets, parts.access(), encryption, expiry), "");
         offer(new HeadObject(objects, buckets, parts.access(), encryption, expiry), "");
         offer(new GetObjectAttributes(objects, buckets, encryption), "");
         offer(
-                new CopyObject(objects, buckets, lists, sources, encryption, expiry),
+                new CopyObject(objects, buckets, lists, sources, encryption, parts.classes(), expiry),
                 WRITE_LIMITS + "; the copy of a multipart object keeps its ETag unless a checksum has to be computed");
+        offer(new RestoreObject(objects, buckets), "no queries; the retrieval tier is ignored");
         offer(new DeleteObject(objects, buckets), "no MFA delete");
         offer(new DeleteObjects(objects, buckets, parts.access()), "no MFA delete");
 
@@ -234,6 +240,7 @@ public final class OperationCatalog {
                 parts.buckets(),
                 lists,
                 encryption,
+                parts.classes(),
                 parts.logs(),
                 parts.notifications(),
                 parts.replications(),
@@ -305,7 +312,6 @@ public final class OperationCatalog {
                 "UpdateBucketMetadataInventoryTableConfiguration",
                 "UpdateBucketMetadataJournalTableConfiguration");
         refuse(all, "directory buckets are Amazon's S3 Express One Zone", "CreateSession", "ListDirectoryBuckets");
-        refuse(all, "every object can be read at once", "RestoreObject");
         refuse(all, "Amazon has closed it to new users", "SelectObjectContent");
         refuse(all, "Amazon has retired it", "GetObjectTorrent");
         refuse(all, "Object Lambda is a service of its own", "WriteGetObjectResponse");

@@ -5,6 +5,7 @@ import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.store.extent.ChunkPlaces;
 import io.coffer.gateway.store.extent.StandInCoder;
@@ -23,6 +24,8 @@ import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.object.ObjectWriter;
 import io.coffer.gateway.store.remote.Remotes;
 import io.coffer.gateway.store.rewrite.Rewrites;
+import io.coffer.gateway.store.tier.S3TierBucket;
+import io.coffer.gateway.store.tier.Tiers;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +48,7 @@ final class StoreLayer {
     final ExecutorService rewriting = Executors.newVirtualThreadPerTaskExecutor();
     final Protections protections;
     final Remotes remotes;
+    final Tiers tiers;
     final KeyStore keys;
     final RootKeyWatch rootKeys;
     private final ChunkStores stores;
@@ -54,11 +58,19 @@ final class StoreLayer {
         stores = parts.stores();
         metadata = new MetadataService(parts.metadata(), clock, parts.random(), settings.metadataDeadline());
         maps = new ClusterMapCache(metadata, clock, parts.map());
-        places = new ChunkPlaces(
-                maps, parts.stores(), new MemberHealth(Ticker.SYSTEM), parts.repairs(), settings.location());
-        DegradedWrites degraded = new DegradedWrites(metadata);
         remotes =
                 new Remotes(metadata, parts.sealer().sealer(), parts.outbound().configured());
+        tiers = new Tiers(metadata, maps, tier -> new S3TierBucket(remotes, tier), parts.random(), Ticker.SYSTEM);
+        places = new ChunkPlaces(
+                maps,
+                parts.stores(),
+                new MemberHealth(Ticker.SYSTEM),
+                parts.repairs(),
+                settings.location(),
+                new MetricSet(),
+                tiers.reads());
+        DegradedWrites degraded = new DegradedWrites(metadata);
+
         reader = new ObjectReader(metadata, places, parts.buffers());
         writer = new ObjectWriter(places, reader, degraded, metadata.idClock(), parts.random(), settings.writes());
         coder = writer.standInCoder(metadata);
@@ -66,7 +78,7 @@ final class StoreLayer {
         documents = new BucketDocuments(metadata, buckets);
         objects = new ObjectService(metadata, reader, writer, parts.random());
         bucketService = new BucketService(metadata, buckets);
-        rewrites = new Rewrites(metadata, maps, bucketService, writer, rewriting, clock);
+        rewrites = new Rewrites(metadata, maps, bucketService, writer, tiers, rewriting, clock);
         protections = new Protections(metadata, maps, settings.writes().defaultPolicy(), Protections.VOLUME_PATIENCE);
         keys = new KeyStore(metadata, parts.roots(), settings.encryption().region(), clock, parts.secrets());
         rootKeys = new RootKeyWatch(parts.roots(), Ticker.SYSTEM);

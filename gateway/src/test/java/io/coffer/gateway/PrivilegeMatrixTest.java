@@ -117,6 +117,7 @@ class PrivilegeMatrixTest {
             PutObjectTagging                            s3:PutObjectTagging/s3:PutObjectVersionTagging -
             PutPublicAccessBlock                        s3:PutBucketPublicAccessBlock -
             RenameObject                                s3:PutObject bucket:WRITE
+            RestoreObject                               s3:RestoreObject -
             TagResource                                 s3:TagResource -
             UntagResource                               s3:UntagResource -
             UploadPart                                  s3:PutObject bucket:WRITE

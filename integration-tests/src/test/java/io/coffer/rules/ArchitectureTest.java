@@ -235,6 +235,9 @@ final class ArchitectureTest {
                         "StoredInventories",
                         "EventRules",
                         "Remotes",
+                        "TierOwner",
+                        "TierState",
+                        "StoredInventories",
                         "ReplicationProgress",
                         "EventTargets");
     }

@@ -94,6 +94,14 @@ public enum JobKind {
             "Carries out the deletions that a disk has missed while it was away."),
     REWRAP(Ownership.LEASE, Pause.ALLOWED, "rows", "Wraps data keys with the newest version of their master key."),
     ROOT_KEY_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks the root keys and renews their tokens."),
+    TIER_MOVES(
+            Ownership.SHARE, Pause.ALLOWED, "", "Moves the bytes of objects to the places of their storage classes."),
+    TIER_RESTORES(Ownership.SHARE, Pause.ALLOWED, "", "Fetches the archived objects that clients have asked for."),
+    TIER_UPKEEP(
+            Ownership.SHARE,
+            Pause.ALLOWED,
+            "",
+            "Deletes unused objects in remote tiers, and recalls and removes storage classes."),
     USAGE_EXPIRY(Ownership.SHARE, Pause.ALLOWED, "", "Deletes the usage records that are older than thirteen months."),
     USAGE_STORAGE(
             Ownership.SHARE,

@@ -1,6 +1,8 @@
 package io.coffer.common.lifecycle;
 
+import io.coffer.common.codec.Messages;
 import io.coffer.proto.metadata.LifecycleMessages;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +22,25 @@ public record LifecycleRule(
         @Nullable Expiration expiration,
         @Nullable Noncurrent noncurrent,
         int abortDays,
-        boolean allVersions) {
+        boolean allVersions,
+        List<LifecycleTransition> transitions) {
+
+    public LifecycleRule {
+        transitions = List.copyOf(transitions);
+    }
+
+    /** A rule without transitions. */
+    public LifecycleRule(
+            String id,
+            boolean enabled,
+            boolean prefixOfRule,
+            LifecycleFilter filter,
+            @Nullable Expiration expiration,
+            @Nullable Noncurrent noncurrent,
+            int abortDays,
+            boolean allVersions) {
+        this(id, enabled, prefixOfRule, filter, expiration, noncurrent, abortDays, allVersions, List.of());
+    }
     /** A rule whose expiration concerns only the newest version, as at Amazon. */
     public LifecycleRule(
             String id,
@@ -72,7 +92,8 @@ public record LifecycleRule(
                 .setPrefixOfRule(prefixOfRule)
                 .setFilter(filter.toMessage())
                 .setAbortDays(abortDays)
-                .setAllVersions(allVersions);
+                .setAllVersions(allVersions)
+                .addAllTransitions(Messages.map(transitions, LifecycleTransition::toMessage));
         switch (expiration) {
             case Expiration.AfterDays(int days) -> m.setExpirationDays(days);
             case Expiration.OnDate(long millis) -> m.setExpirationDateMillis(millis);
@@ -97,6 +118,7 @@ public record LifecycleRule(
                                 m.getNoncurrent().getDays(), m.getNoncurrent().getNewerVersions())
                         : null,
                 m.getAbortDays(),
-                m.getAllVersions());
+                m.getAllVersions(),
+                Messages.map(m.getTransitionsList(), LifecycleTransition::fromMessage));
     }
 }

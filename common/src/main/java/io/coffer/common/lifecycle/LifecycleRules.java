@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * All rules of a bucket. Several may cover one object; then whatever comes first happens.
  *
- * @param minimumVaries which objects are too small to be moved to another storage class; told, and without effect where there is one
+ * @param minimumVaries whether small objects move to archives without a filter on their size
  * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/intro-lifecycle-rules.html">S3: elements of lifecycle rules</a>
  */
 public record LifecycleRules(List<LifecycleRule> rules, boolean minimumVaries) {
@@ -111,7 +111,14 @@ public record LifecycleRules(List<LifecycleRule> rules, boolean minimumVaries) {
     /** Whether any rule in force may let objects, versions or delete markers go. */
     public boolean concernsVersions() {
         return rules.stream()
-                .anyMatch(rule -> rule.enabled() && (rule.expiration() != null || rule.noncurrent() != null));
+                        .anyMatch(rule -> rule.enabled() && (rule.expiration() != null || rule.noncurrent() != null))
+                || concernsTransitions();
+    }
+
+    /** Whether any rule in force may give versions another storage class. */
+    public boolean concernsTransitions() {
+        return rules.stream()
+                .anyMatch(rule -> rule.enabled() && !rule.transitions().isEmpty());
     }
 
     /** Whether any rule in force may abort uploads. */

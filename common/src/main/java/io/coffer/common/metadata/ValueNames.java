@@ -38,6 +38,8 @@ public final class ValueNames {
     public static final String EVENT_TARGETS = listed("event-targets");
     public static final String ACCOUNT_EVENT_TARGETS = listed("account-event-targets/");
     public static final String REMOTES = listed("remotes");
+    public static final String STORAGE_CLASSES = listed("storage-classes");
+    public static final String TIER_STATES = listed("tier-states");
     public static final String BRANDING = listed("branding");
     public static final String DECLARED_STATE = listed("declared-state");
     public static final String PRICES = listed("prices");

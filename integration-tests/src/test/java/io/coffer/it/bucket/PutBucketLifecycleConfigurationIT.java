@@ -119,7 +119,7 @@ class PutBucketLifecycleConfigurationIT {
                         + " GMT",
                 "<Expiration/>|MalformedXML|",
                 "<Transition><Days>30</Days><StorageClass>GLACIER</StorageClass></Transition>|InvalidStorageClass"
-                        + "|The storage class you specified is not valid: lifecycle transitions are not offered, because there is one storage class",
+                        + "|The storage class you specified is not valid: a transition needs a storage class that the operator has defined",
                 "<Unknown/>|MalformedXML|",
             })
     void whatIsNoConfigurationIsRefusedAndChangesNothing(String action, String code, String message) {

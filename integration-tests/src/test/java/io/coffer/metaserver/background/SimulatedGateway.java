@@ -22,6 +22,7 @@ import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.time.Ticker;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.response.S3Response;
@@ -38,6 +39,7 @@ import io.coffer.gateway.store.object.ObjectWriter;
 import io.coffer.gateway.store.object.StoredBody;
 import io.coffer.gateway.store.payload.ObjectBody;
 import io.coffer.gateway.store.rewrite.Rewrites;
+import io.coffer.gateway.store.tier.Tiers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -103,6 +105,14 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
                 places.maps(),
                 new BucketService(metadata, new BucketCache(metadata, clock)),
                 writer,
+                new Tiers(
+                        metadata,
+                        places.maps(),
+                        _ -> {
+                            throw new AssertionError("the simulation has no remote tier");
+                        },
+                        () -> random,
+                        Ticker.SYSTEM),
                 Runnable::run,
                 clock);
         converter = rewrites.conversion(() -> hash -> true);

@@ -22,6 +22,9 @@ import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.VersionsPage;
 import io.coffer.common.metadata.replica.ReplicationRules;
+import io.coffer.common.metadata.tier.ClassChange;
+import io.coffer.common.metadata.tier.StorageClass;
+import io.coffer.common.metadata.tier.TierCommand;
 import io.coffer.common.metadata.upload.Upload;
 import io.coffer.common.metadata.upload.UploadCommand.AbortUpload;
 import io.coffer.common.metadata.upload.UploadQuery.ListUploads;
@@ -49,7 +52,11 @@ final class LifecycleScan {
     private final LifecycleDay day;
     private final LifecycleTally tally;
     private final VersionJudge judge;
+    private final TransitionJudge transitionJudge;
     private final String prefix;
+
+    /** The transitions of the page that was read last. They follow its removals, so that nothing is moved only to be deleted. */
+    private final Deque<ClassChange> transitions = new ArrayDeque<>();
 
     /** What goes of the page that was read last. */
     private final Deque<LifecycleRemoval> removals = new ArrayDeque<>();
@@ -99,6 +106,7 @@ final class LifecycleScan {
                 day,
                 version -> replication.isOutstanding(version),
                 removal -> (removal.uncoversOlder() ? lastRemovals : removals).add(removal));
+        transitionJudge = new TransitionJudge(rules, day);
         prefix = rules.commonPrefix();
         versionsDone = !rules.concernsVersions();
         uploadsDone = !rules.concernsUploads();
@@ -111,13 +119,14 @@ final class LifecycleScan {
 
     /** Whether the work of the last page is done. */
     private boolean readsNext() {
-        return removals.isEmpty() && lastRemovals.isEmpty() && aborts.isEmpty();
+        return removals.isEmpty() && lastRemovals.isEmpty() && transitions.isEmpty() && aborts.isEmpty();
     }
 
     /** The removals for which the next step counts; 0 if it reads. Every command counts for several, because it costs a sync. */
     int nextRemovals() {
         int perCommand = Limits.REMOVED_PER_STEP / Limits.ABORTED_PER_STEP;
         int versions = removals.isEmpty() ? lastRemovals.size() : removals.size();
+        versions = versions > 0 ? versions : transitions.size();
         return readsNext()
                 ? 0
                 : Math.clamp(
@@ -133,6 +142,8 @@ final class LifecycleScan {
             lastRemovals.removeIf(this::mustStay);
         } else if (!lastRemovals.isEmpty()) {
             remove(lastRemovals);
+        } else if (!transitions.isEmpty()) {
+            transition();
         } else if (!aborts.isEmpty()) {
             abort();
         } else if (!versionsDone) {
@@ -146,6 +157,9 @@ final class LifecycleScan {
     private void readVersions() throws MetadataUnavailableException, RefusedException, InterruptedException {
         ObjectVersion last = lastVersion;
         completeKey = previousKey; // A page is read only when no removal is left.
+        List<StorageClass> classes = rules.concernsTransitions()
+                ? StorageClass.stored(calls.systemGroup()).read().value()
+                : List.of();
         VersionsPage page = calls.ask(
                 partition.group(),
                 new ListVersions(
@@ -163,6 +177,7 @@ final class LifecycleScan {
         for (Entry<ObjectVersion> entry : page.entries()) {
             if (entry instanceof Entry.Item<ObjectVersion>(ObjectVersion version)) {
                 judge.show(version, now);
+                transitionJudge.show(version, classes, now).ifPresent(transitions::add);
                 if (lastVersion != null && !lastVersion.key().equals(version.key())) {
                     previousKey = lastVersion.key();
                 }
@@ -238,6 +253,15 @@ final class LifecycleScan {
                 tally.kept();
             }
         }
+    }
+
+    private void transition() throws MetadataUnavailableException, RefusedException, InterruptedException {
+        List<ClassChange> some = transitions.stream()
+                .limit(Math.min(Limits.REMOVED_PER_STEP, TierCommand.MAX_KEYS))
+                .toList();
+        tally.transitioned(calls.tell(partition.group(), new TierCommand.SetClasses(ref, some))
+                .count());
+        some.forEach(_ -> transitions.remove());
     }
 
     /** One command each, which carry the upload's key; together they take no longer than the removals of a step. */

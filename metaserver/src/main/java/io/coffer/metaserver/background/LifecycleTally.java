@@ -16,6 +16,8 @@ public final class LifecycleTally implements Measured {
     private final LongAdder markers =
             metrics.counter("coffer.lifecycle.markers.removed", "Expired delete markers removed by rules");
     private final LongAdder uploads = metrics.counter("coffer.lifecycle.uploads.aborted", "Uploads aborted by rules");
+    private final LongAdder transitions =
+            metrics.counter("coffer.lifecycle.transitions", "Versions that rules have given another storage class");
     private final LongAdder kept =
             metrics.counter("coffer.lifecycle.kept", "Removals refused because of a lock or a concurrent change");
     private final LongAdder scans = metrics.counter("coffer.lifecycle.scans", "Completed partition scans");
@@ -49,6 +51,10 @@ public final class LifecycleTally implements Measured {
             case VERSION -> versions.increment();
             case MARKER -> markers.increment();
         }
+    }
+
+    void transitioned(long count) {
+        transitions.add(count);
     }
 
     void aborted() {

@@ -173,7 +173,10 @@ final class Reclaimer implements Step, Measured {
         for (ExtentSlice slice : due) {
             Volume volume = volumes.get(slice.extent());
             Set<DiskId> disks = remaining.get(slice.extent());
-            if (volume == null || disks == null || isAbandoned.test(volume)) {
+            if (slice.volume().isTier()) {
+                // Only gateways reach the remote. They take the extent from the postponed deletions.
+                waiting.add(slice.extent());
+            } else if (volume == null || disks == null || isAbandoned.test(volume)) {
                 forgotten.add(slice.extent());
             } else if (storesPostponed) {
                 postponedOf(group).noteFailure(map, volume, disks);

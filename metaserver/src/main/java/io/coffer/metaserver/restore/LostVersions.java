@@ -117,6 +117,6 @@ public final class LostVersions {
     }
 
     private boolean isThere(ExtentSlice slice) {
-        return disks.spareChunks(map.volumes().get(slice.volume()), slice.extent()) >= 0;
+        return slice.volume().isTier() || disks.spareChunks(map.volumes().get(slice.volume()), slice.extent()) >= 0;
     }
 }

@@ -88,6 +88,8 @@ final class RenewedCluster {
         put(ValueNames.BACKUP_NOTES, notes.encode());
         // Objects that a verification found whole before the backup may be lost now.
         tx.delete(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.VERIFICATION));
+        // The original cluster may still use the remote tiers, so they are only read until an operator takes them over.
+        tx.delete(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.TIER_STATES));
         // A token may have been withdrawn or used since the backup.
         each(tx, ClusterRows.TOKENS, 't', (row, _) -> tx.delete(ClusterRows.TOKENS, row));
         DocumentReply marks = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.BACKUP_MARKS));

@@ -32,6 +32,7 @@ import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.cluster.ClusterRows;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.RestoredCopies;
 import io.coffer.metaserver.store.AppliedIndex;
 import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.GroupKind;
@@ -238,6 +239,7 @@ public final class RestoredMetadata implements AutoCloseable {
                 }
                 Transaction tx = store.begin();
                 RenewedCluster.renew(tx, expected);
+                RestoredCopies.dropAll(tx, clockMillis(tx));
                 ClusterVersionRules.raise(tx, version);
                 positions.put(group, commit(store, tx, notes.lastMillis(), nowMillis));
             }

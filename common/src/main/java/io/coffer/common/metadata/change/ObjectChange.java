@@ -34,7 +34,11 @@ public record ObjectChange(
         TAGS_DELETED,
         ACL_SET,
         /** A retention or a legal hold. */
-        LOCK_SET
+        LOCK_SET,
+        /** A transition, or a recall. */
+        CLASS_SET,
+        RESTORE_BEGUN,
+        RESTORE_COMPLETED
     }
 
     /** The constants have the names of those in the message. */

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param stored all stored bytes of the extent or inline row that the run lies in
  * @param successor an extent in use to which another run has already moved from the same bytes; null if there is none
  * @param packLiveBytes if the run lies in a pack, the bytes of it that are in use
+ * @param version the sequence of the version; 0 for an upload
+ * @param storageClass the id of the defined class of the version or upload; 0 if it has none
  */
 public record FoundRun(
         ByteBuffer position,
@@ -22,7 +24,9 @@ public record FoundRun(
         long modifiedMillis,
         DataRun stored,
         @Nullable ExtentSlice successor,
-        long packLiveBytes) {
+        long packLiveBytes,
+        long version,
+        long storageClass) {
     public FoundRun {
         position = position.asReadOnlyBuffer();
     }
@@ -33,7 +37,9 @@ public record FoundRun(
                 .setKey(key)
                 .setModifiedMillis(modifiedMillis)
                 .setStored(stored.toMessage())
-                .setPackLiveBytes(packLiveBytes);
+                .setPackLiveBytes(packLiveBytes)
+                .setVersion(version)
+                .setStorageClass(storageClass);
         if (successor != null) {
             m.setSuccessor(successor.toMessage());
         }
@@ -47,6 +53,8 @@ public record FoundRun(
                 m.getModifiedMillis(),
                 DataRun.fromMessage(m.getStored()),
                 m.hasSuccessor() ? ExtentSlice.fromMessage(m.getSuccessor()) : null,
-                m.getPackLiveBytes());
+                m.getPackLiveBytes(),
+                m.getVersion(),
+                m.getStorageClass());
     }
 }

@@ -13,11 +13,16 @@ import org.jspecify.annotations.Nullable;
 public record ListRevisits(@Nullable Revisit after, int limit) implements BucketGroupQuery<RevisitsReply> {
     @Override
     public void writeTo(QueryMessages.Query.Builder envelope) {
+        envelope.setListRevisits(toMessage());
+    }
+
+    public RewriteMessages.ListRevisits toMessage() {
         RewriteMessages.ListRevisits.Builder m =
-                envelope.getListRevisitsBuilder().setLimit(limit);
+                RewriteMessages.ListRevisits.newBuilder().setLimit(limit);
         if (after != null) {
             m.setAfter(after.toMessage());
         }
+        return m.build();
     }
 
     public static ListRevisits fromMessage(RewriteMessages.ListRevisits m) {

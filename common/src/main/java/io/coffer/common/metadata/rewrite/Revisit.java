@@ -9,7 +9,7 @@ import io.coffer.proto.metadata.RewriteMessages;
  * @param sequence changes each time the key is queued
  */
 public record Revisit(BucketId bucket, String key, long sequence) {
-    RewriteMessages.Revisit toMessage() {
+    public RewriteMessages.Revisit toMessage() {
         return RewriteMessages.Revisit.newBuilder()
                 .setBucket(bucket.value())
                 .setKey(key)

@@ -96,6 +96,10 @@ import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.standin.ListStandIns;
 import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.standin.StandInsReply;
+import io.coffer.common.metadata.tier.RestoresReply;
+import io.coffer.common.metadata.tier.TierCommand;
+import io.coffer.common.metadata.tier.TierQuery;
+import io.coffer.common.metadata.tier.TierUsage;
 import io.coffer.common.metadata.upload.PartReply;
 import io.coffer.common.metadata.upload.PartsPage;
 import io.coffer.common.metadata.upload.UploadCommand;
@@ -210,6 +214,12 @@ public final class MetadataCodec {
             case REPLACE_RUNS -> RewriteCommand.ReplaceRuns.fromMessage(m.getReplaceRuns());
             case QUEUE_REVISIT -> RewriteCommand.QueueRevisit.fromMessage(m.getQueueRevisit());
             case FINISH_REVISIT -> new RewriteCommand.FinishRevisit(Revisit.fromMessage(m.getFinishRevisit()));
+            case SET_CLASSES -> TierCommand.SetClasses.fromMessage(m.getSetClasses());
+            case QUEUE_MOVES -> TierCommand.QueueMoves.fromMessage(m.getQueueMoves());
+            case FINISH_MOVES -> TierCommand.FinishMoves.fromMessage(m.getFinishMoves());
+            case BEGIN_RESTORE -> TierCommand.BeginRestore.fromMessage(m.getBeginRestore());
+            case FINISH_RESTORE -> TierCommand.FinishRestore.fromMessage(m.getFinishRestore());
+            case KEEP_COPY -> TierCommand.KeepCopy.fromMessage(m.getKeepCopy());
             case SET_RATES -> SetRates.fromMessage(m.getSetRates());
             case SET_QUOTA -> QuotaCommand.SetQuota.fromMessage(m.getSetQuota());
             case CHARGE_BUCKET -> QuotaCommand.ChargeBucket.fromMessage(m.getChargeBucket());
@@ -297,6 +307,11 @@ public final class MetadataCodec {
             case GET_BUCKET_BY_ID -> BucketQuery.GetBucketById.fromMessage(m.getGetBucketById());
             case FIND_RUNS -> FindRuns.fromMessage(m.getFindRuns());
             case LIST_REVISITS -> ListRevisits.fromMessage(m.getListRevisits());
+            case LIST_MOVES -> new TierQuery.ListMoves(ListRevisits.fromMessage(m.getListMoves()));
+            case LIST_RESTORES -> TierQuery.ListRestores.fromMessage(m.getListRestores());
+            case GET_RESTORE -> TierQuery.GetRestore.fromMessage(m.getGetRestore());
+            case GET_TIER_USAGE ->
+                new TierQuery.GetTierUsage(m.getGetTierUsage().getTier());
             case FIND_RATE_LIMITS -> RateQuery.FindRateLimits.fromMessage(m.getFindRateLimits());
             case LIST_RATE_LIMITS -> RateQuery.ListRateLimits.fromMessage(m.getListRateLimits());
             case GET_QUOTA -> QuotaQuery.GetQuota.fromMessage(m.getGetQuota());
@@ -376,6 +391,8 @@ public final class MetadataCodec {
             case CONVERSIONS -> ConversionsReply.fromMessage(m.getConversions());
             case FOUND_RUNS -> FoundRuns.fromMessage(m.getFoundRuns());
             case REVISITS -> RevisitsReply.fromMessage(m.getRevisits());
+            case RESTORES -> RestoresReply.fromMessage(m.getRestores());
+            case TIER_USAGE -> TierUsage.fromMessage(m.getTierUsage());
             case RATE_LIMITS -> RateLimitsReply.fromMessage(m.getRateLimits());
             case QUOTAS -> QuotasReply.fromMessage(m.getQuotas());
             case ALLOWANCES -> AllowancesReply.fromMessage(m.getAllowances());

@@ -68,6 +68,7 @@ public final class AdminCommand implements Callable<Integer> {
             InventoryCommand.class,
             RemoteCommand.class,
             ReplicationCommand.class,
+            StorageClassCommand.class,
             ListingCommands.Regions.class,
             NodeCommand.Nodes.class,
             NodeCommand.Metaservers.class,

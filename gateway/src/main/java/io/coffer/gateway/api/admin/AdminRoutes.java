@@ -23,6 +23,7 @@ import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.RouteTable;
 import io.coffer.gateway.api.admin.session.SessionRoutes;
 import io.coffer.gateway.api.admin.storage.StorageRoutes;
+import io.coffer.gateway.api.admin.storage.TierRoutes;
 import io.coffer.gateway.api.admin.usage.StatementRoutes;
 import io.coffer.gateway.api.admin.usage.UsageRoutes;
 import java.util.ArrayList;
@@ -48,6 +49,7 @@ final class AdminRoutes {
         routes.addAll(EventRoutes.of(parts, reach));
         routes.addAll(RemoteRoutes.of(parts, reach));
         routes.addAll(ReplicationRoutes.of(parts, reach));
+        routes.addAll(TierRoutes.of(parts, reach));
         routes.addAll(InspectionRoutes.of(parts, reach));
         routes.addAll(SupportRoutes.of(parts, routes));
         routes.addAll(ClusterRoutes.of(parts));

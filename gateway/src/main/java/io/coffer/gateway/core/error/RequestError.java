@@ -95,6 +95,7 @@ public enum RequestError {
     INVALID_IDENTITY_TOKEN("InvalidIdentityToken", 400, "The web identity token is not valid."),
     INVALID_INPUT("InvalidInput", 400, "An invalid or out-of-range value was supplied for an input parameter."),
     INVALID_LOCATION_CONSTRAINT("InvalidLocationConstraint", 400, "The specified location-constraint is not valid"),
+    INVALID_OBJECT_STATE("InvalidObjectState", 403, "The operation is not valid for the object's storage class"),
     INVALID_PART(
             "InvalidPart",
             400,
@@ -186,6 +187,7 @@ public enum RequestError {
             "Your socket connection to the server was not read from or written to within the timeout period. Idle connections will be closed."),
     REQUEST_TIME_TOO_SKEWED(
             "RequestTimeTooSkewed", 403, "The difference between the request time and the current time is too large."),
+    RESTORE_IN_PROGRESS("RestoreAlreadyInProgress", 409, "Object restore is already in progress"),
     SERVICE_UNAVAILABLE("ServiceUnavailable", 503, "Service is unable to handle request."),
     SIGNATURE_DOES_NOT_MATCH(
             "SignatureDoesNotMatch",

@@ -5,8 +5,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 
 /**
- * {@code x-amz-transition-default-minimum-object-size}: which objects are too small to be moved to another storage class. It is told as it
- * was given; there is no other class to move them to.
+ * {@code x-amz-transition-default-minimum-object-size}: which objects are too small to be moved to another storage class.
  */
 public final class TransitionMinimum {
     private static final String HEADER = "x-amz-transition-default-minimum-object-size";

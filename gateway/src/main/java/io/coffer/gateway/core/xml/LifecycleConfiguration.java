@@ -97,6 +97,7 @@ public record LifecycleConfiguration(List<LifecycleRule> rules) {
                 write(rule.filter(), xml);
             }
             xml.element(LifecycleRuleReader.STATUS, rule.enabled() ? "Enabled" : "Disabled");
+            rule.transitions().forEach(transition -> TransitionXml.write(transition, xml));
             writeActions(rule, xml);
             xml.close(RULE);
         }

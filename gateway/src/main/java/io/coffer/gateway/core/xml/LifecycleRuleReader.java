@@ -48,21 +48,14 @@ final class LifecycleRuleReader {
     static final String NEWER = "NewerNoncurrentVersions";
     static final String ABORT = "AbortIncompleteMultipartUpload";
     static final String AFTER_INITIATION = "DaysAfterInitiation";
-    private static final String TRANSITION = "Transition";
-    private static final String NONCURRENT_TRANSITION = "NoncurrentVersionTransition";
-    private static final String STORAGE_CLASS = "StorageClass";
+    private static final String TRANSITION = TransitionXml.CURRENT;
+    private static final String NONCURRENT_TRANSITION = TransitionXml.NONCURRENT;
 
     private static final Set<String> ELEMENTS =
             Set.of(ID, PREFIX, FILTER, STATUS, EXPIRATION, NONCURRENT, ABORT, TRANSITION, NONCURRENT_TRANSITION);
     private static final List<String> NOT_OFFERED = List.of("DelMarkerExpiration", "AllVersionsExpiration");
-    private static final String NO_TRANSITIONS =
-            "lifecycle transitions are not offered, because there is one storage class";
     private static final Set<String> PREDICATES = Set.of(PREFIX, TAG, LARGER, SMALLER);
     private static final Set<String> FILTER_ELEMENTS = Set.of(PREFIX, TAG, LARGER, SMALLER, AND);
-
-    /** Amazon's other storage classes, which are the ones that a transition may name. */
-    private static final Set<String> STORAGE_CLASSES =
-            Set.of("GLACIER", "STANDARD_IA", "ONEZONE_IA", "INTELLIGENT_TIERING", "DEEP_ARCHIVE", "GLACIER_IR");
 
     private static final int MAX_ID_LENGTH = 255;
     private static final long MAX_SIZE = 1_099_511_627_776_000L;
@@ -112,14 +105,15 @@ final class LifecycleRuleReader {
                 expiration == null ? null : expiration(expiration),
                 noncurrent == null ? null : noncurrent(noncurrent),
                 abort == null ? 0 : abortDays(abort),
-                expiration != null && expiration.booleanOf(ALL_VERSIONS, false));
+                expiration != null && expiration.booleanOf(ALL_VERSIONS, false),
+                TransitionXml.read(rule, filtered));
         if (read.expiration() instanceof Expiration.LoneMarker) {
             requireNoneButPrefix(filter, LONE_MARKER);
         }
         if (abort != null) {
             requireNoneButPrefix(filter, ABORT);
         }
-        refuseTransitions(rule);
+        TransitionXml.check(read);
         return read;
     }
 
@@ -236,7 +230,7 @@ final class LifecycleRuleReader {
     }
 
     /** XML Schema's form of a moment; without a zone it is UTC. */
-    private static long midnight(String text) throws RequestException {
+    static long midnight(String text) throws RequestException {
         OffsetDateTime moment;
         try {
             TemporalAccessor parsed =
@@ -272,7 +266,7 @@ final class LifecycleRuleReader {
         return positive(element.only(Set.of(AFTER_INITIATION)), AFTER_INITIATION, ABORT);
     }
 
-    private static int positive(XmlElement parent, String name, String action) throws RequestException {
+    static int positive(XmlElement parent, String name, String action) throws RequestException {
         long number = integer(parent.requiredWordOf(name));
         if (number <= 0) {
             throw new RequestException(
@@ -285,7 +279,7 @@ final class LifecycleRuleReader {
         return (int) number;
     }
 
-    private static long integer(String text) throws RequestException {
+    static long integer(String text) throws RequestException {
         try {
             return Long.parseLong(SavedText.strip(text));
         } catch (NumberFormatException e) {
@@ -299,25 +293,6 @@ final class LifecycleRuleReader {
         }
         if (filter.hasSizes()) {
             throw refused(action + " cannot be specified with Object Size.");
-        }
-    }
-
-    /** There is one storage class, so that there is no other to go to. */
-    private static void refuseTransitions(XmlElement rule) throws RequestException {
-        for (XmlElement child : rule.children()) {
-            if (child.isNamed(TRANSITION, NONCURRENT_TRANSITION)) {
-                boolean current = child.isNamed(TRANSITION);
-                child.only(current ? Set.of(DAYS, DATE, STORAGE_CLASS) : Set.of(NONCURRENT_DAYS, NEWER, STORAGE_CLASS));
-                String storageClass = child.requiredWordOf(STORAGE_CLASS);
-                boolean timed = current ? child.has(DAYS) != child.has(DATE) : child.has(NONCURRENT_DAYS);
-                if (!timed || !STORAGE_CLASSES.contains(storageClass)) {
-                    throw XmlElement.malformed(NO_TRANSITIONS);
-                }
-                throw new RequestException(
-                                RequestError.INVALID_STORAGE_CLASS,
-                                RequestError.INVALID_STORAGE_CLASS.message() + ": " + NO_TRANSITIONS)
-                        .with("StorageClassRequested", storageClass);
-            }
         }
     }
 

@@ -46,6 +46,7 @@ public final class StoredObjects implements ObjectSource {
             return null;
         }
         requireKey(bucket, version);
+        objects.lookup().restores().requireReadable(bucket, version);
         return new FoundObject(bucket.id(), version);
     }
 

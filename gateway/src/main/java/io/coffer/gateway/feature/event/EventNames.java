@@ -51,6 +51,9 @@ final class EventNames {
                     case TAGS_DELETED -> "ObjectTagging:Delete";
                     case ACL_SET -> "ObjectAcl:Put";
                     case LOCK_SET -> null;
+                    case CLASS_SET -> "LifecycleTransition";
+                    case RESTORE_BEGUN -> "ObjectRestore:Post";
+                    case RESTORE_COMPLETED -> "ObjectRestore:Completed";
                 });
     }
 

@@ -60,7 +60,8 @@ final class SubjectCheck implements BucketWalk.Visitor {
         Damage damage = from.damage();
         for (DataRun run : runs) {
             allowance.step();
-            if (run instanceof DataRun.ExtentRun(ExtentSlice slice)) {
+            if (run instanceof DataRun.ExtentRun(ExtentSlice slice)
+                    && !slice.volume().isTier()) {
                 ExtentHealth health = extents.check(slice);
                 if (health.verdict() != Verdict.WHOLE) {
                     if (!lookups.isIn(bucket, subject, offset, health.extentId())) {

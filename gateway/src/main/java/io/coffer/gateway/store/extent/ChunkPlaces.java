@@ -22,11 +22,12 @@ public record ChunkPlaces(
         MemberHealth health,
         RepairRequests repairs,
         String location,
-        MetricSet metrics)
+        MetricSet metrics,
+        RemoteExtents tiers)
         implements Measured {
     public ChunkPlaces(
             ClusterMapCache maps, ChunkStores stores, MemberHealth health, RepairRequests repairs, String location) {
-        this(maps, stores, health, repairs, location, new MetricSet());
+        this(maps, stores, health, repairs, location, new MetricSet(), RemoteExtents.NONE);
     }
 
     ChunkStore store(Member.Location place) throws ChunkException {

@@ -7,6 +7,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.io.BufferPool;
+import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -60,6 +61,13 @@ public final class ExtentCopier {
         return placer.successor(new ExtentId(slice.extent().high(), slice.origin()));
     }
 
+    /** Fills a buffer, of at most the size of a pooled one, with the stored bytes from a position on. */
+    public void read(ExtentSlice slice, long position, ByteBuffer target) throws ChunkException, RequestException {
+        try (PooledBuffer piece = reader.read(new ExtentRange(slice, position, target.remaining()))) {
+            target.put(piece.buffer());
+        }
+    }
+
     /** Appends all stored bytes of a slice to a buffer. */
     public void read(ExtentSlice slice, ByteBuffer target) throws ChunkException, RequestException {
         reader.readAll(slice, target::put);
@@ -103,15 +111,20 @@ public final class ExtentCopier {
             mayCount = commit.run();
             return mayCount;
         } catch (RefusedException e) {
-            mayCount = e.refusal() != Refusal.SOURCE_CHANGED
-                    && e.refusal() != Refusal.EXTENT_TOO_OLD
-                    && e.refusal() != Refusal.NO_SUCH_VOLUME;
+            mayCount = mayHaveTaken(e);
             throw e;
         } finally {
             if (!mayCount) {
                 writer.discard();
             }
         }
+    }
+
+    /** Whether the metadata may refer to a copy although its commit was refused. */
+    public static boolean mayHaveTaken(RefusedException e) {
+        return e.refusal() != Refusal.SOURCE_CHANGED
+                && e.refusal() != Refusal.EXTENT_TOO_OLD
+                && e.refusal() != Refusal.NO_SUCH_VOLUME;
     }
 
     private void write(Source source, long length, ExtentWriter writer) throws ChunkException, RequestException {

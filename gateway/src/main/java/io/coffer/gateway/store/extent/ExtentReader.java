@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Reads verified bytes of a replicated or erasure-coded extent, and follows its volume when members move. Thread-safe. */
+/** Reads verified bytes of a replicated, erasure-coded or remote extent, and follows its volume when members move. Thread-safe. */
 public final class ExtentReader {
     private final ChunkPlaces places;
     private final BufferPool buffers;
@@ -42,6 +42,9 @@ public final class ExtentReader {
      * @throws RequestException SlowDown when no buffer is free
      */
     public PooledBuffer read(ExtentRange range) throws ChunkException, RequestException {
+        if (range.of().volume().isTier()) {
+            return readRemote(range);
+        }
         RetryWindow patience = new RetryWindow();
         ExtentSlice slice = range.of();
         ClusterMap map = places.maps().get();
@@ -74,6 +77,19 @@ public final class ExtentReader {
         throw unknownVolume(slice);
     }
 
+    /** The buffer is taken last, so that a slow remote keeps none from other downloads. */
+    private PooledBuffer readRemote(ExtentRange range) throws ChunkException, RequestException {
+        ByteBuffer bytes = places.tiers().read(range);
+        try {
+            PooledBuffer buffer = ChunkReads.acquire(buffers, 1).getFirst();
+            buffer.buffer().put(bytes).flip();
+            return buffer;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+        }
+    }
+
     private PooledBuffer read(ChunkRange range, List<ReadOrder.Copy> order, long extentLength)
             throws ChunkException, RequestException {
         try {
@@ -92,6 +108,9 @@ public final class ExtentReader {
      * @return null if another process has to be asked for it
      */
     public @Nullable PooledBuffer readNearby(ExtentRange range) throws ChunkException, RequestException {
+        if (range.of().volume().isTier()) {
+            return null;
+        }
         ClusterMap map = places.maps().get();
         Volume volume = map.volumes().get(range.of().volume());
         return volume == null || !isRemote(map, volume) ? read(range) : readCached(range);
@@ -125,7 +144,8 @@ public final class ExtentReader {
 
     /** Whether an operator has given up the volume of an extent that an object still names. No other volume leaves the map while it is in use. */
     public boolean isGivenUp(ExtentSlice slice) throws RequestException {
-        return !places.maps().get().volumes().containsKey(slice.volume())
+        return !slice.volume().isTier()
+                && !places.maps().get().volumes().containsKey(slice.volume())
                 && !places.maps().refresh().volumes().containsKey(slice.volume());
     }
 

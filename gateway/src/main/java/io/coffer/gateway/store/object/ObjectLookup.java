@@ -17,6 +17,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
+import io.coffer.gateway.store.tier.Restores;
 import org.jspecify.annotations.Nullable;
 
 /** Finds versions and uploads. This part of {@link ObjectService} needs nothing but the metadata. Thread-safe; blocks. */
@@ -25,6 +26,11 @@ public final class ObjectLookup {
 
     public ObjectLookup(MetadataService metadata) {
         this.metadata = metadata;
+    }
+
+    /** Tells whether clients may read an archived version. The store itself reads every version. */
+    public Restores restores() {
+        return new Restores(metadata);
     }
 
     /** A version or delete marker, with the location of the bytes in a window. */

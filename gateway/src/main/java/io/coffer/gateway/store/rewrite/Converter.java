@@ -16,10 +16,12 @@ import io.coffer.common.metadata.rewrite.Conversion;
 import io.coffer.common.metadata.rewrite.ConversionCommand;
 import io.coffer.common.metadata.rewrite.ConversionProgress;
 import io.coffer.common.metadata.rewrite.FindRuns;
+import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.rewrite.FoundRuns;
 import io.coffer.common.metadata.rewrite.ListRevisits;
 import io.coffer.common.metadata.rewrite.Revisit;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
+import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -29,6 +31,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -151,12 +154,14 @@ public final class Converter implements Step {
         FoundRuns found = metadata.query(
                 partition.group(),
                 new FindRuns(first.ref(), key, position, Long.MAX_VALUE, withInline, Query.MAX_PAGE));
-        RunRewriter.Target target = rewrites.target(bucket, partition, found.runs());
-        RunRewriter.Result result = rewrites.rewriter.rewrite(
-                target,
-                found.runs().stream()
-                        .filter(run -> !target.layout().fits(run.stored()))
-                        .toList());
+        RunRewriter.Result result = RunRewriter.Result.NOTHING;
+        for (Map.Entry<Optional<StorageClass>, List<FoundRun>> runs :
+                rewrites.byClass(bucket, found.runs()).entrySet()) {
+            // A conversion does not wait for a remote. The keys that belong there are queued for it.
+            if (runs.getKey().map(StorageClass::tier).isEmpty()) {
+                result = result.and(rewrites.place(bucket, partition, runs.getKey(), runs.getValue()));
+            }
+        }
         rewrites.convertedBytes.add(result.bytes());
         return new Page(found, result);
     }

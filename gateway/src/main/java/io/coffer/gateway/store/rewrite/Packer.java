@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -157,7 +158,7 @@ public final class Packer implements Step {
             FoundRuns page = find(target, position == null ? ByteBuffer.allocate(0) : position, Query.MAX_PAGE);
             queryMillis += Math.max(0, rewrites.clock.millis() - now);
             position = page.next();
-            for (FoundRun run : page.runs()) {
+            for (FoundRun run : rewrites.byClass(bucket, page.runs()).getOrDefault(Optional.empty(), List.of())) {
                 if (!isWasteful(run, layout)) {
                     continue;
                 }

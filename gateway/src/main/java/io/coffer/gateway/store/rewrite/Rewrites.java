@@ -5,36 +5,46 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobException;
 import io.coffer.common.job.JobKind;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.rewrite.FoundRun;
+import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.extent.ExtentCopier;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketService;
 import io.coffer.gateway.store.object.ObjectWriter;
+import io.coffer.gateway.store.remote.RemoteException;
+import io.coffer.gateway.store.tier.Tiers;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Holds what conversions and packing share, and starts their jobs. Thread-safe. */
+/** Holds what conversions, packing and the jobs of storage classes share, and starts their jobs. Thread-safe. */
 public final class Rewrites implements Measured {
     private static final Duration BETWEEN_CONVERSION_ROUNDS = Duration.ofSeconds(2);
 
     final MetadataService metadata;
     final BucketService buckets;
     final RunRewriter rewriter;
+    final ExtentCopier copier;
+    final Tiers tiers;
     final InstantSource clock;
 
     private final MetricSet metrics = new MetricSet();
@@ -45,6 +55,10 @@ public final class Rewrites implements Measured {
             metrics.counter("coffer.packing.rewritten.bytes", "Bytes of small objects that were packed or repacked");
     final LongAdder packingWalks =
             metrics.counter("coffer.packing.walks", "Walks of a bucket in search of small objects to pack");
+    final LongAdder movedBytes =
+            metrics.counter("coffer.tier.moved.bytes", "Bytes that were moved into or out of storage classes");
+    final LongAdder restoredBytes = metrics.counter(
+            "coffer.tier.restored.bytes", "Bytes that were fetched for the restores of archived objects");
     final AtomicLong unfinished = new AtomicLong();
 
     private final ClusterMapCache maps;
@@ -61,6 +75,7 @@ public final class Rewrites implements Measured {
             ClusterMapCache maps,
             BucketService buckets,
             ObjectWriter writer,
+            Tiers tiers,
             Executor workers,
             InstantSource clock) {
         this.metadata = metadata;
@@ -68,19 +83,38 @@ public final class Rewrites implements Measured {
         this.buckets = buckets;
         this.writer = writer;
         this.clock = clock;
-        this.rewriter = new RunRewriter(metadata, writer.extentCopier(), workers);
+        this.tiers = tiers;
+        this.copier = writer.extentCopier();
+        this.rewriter = new RunRewriter(metadata, copier, workers);
         metrics.gauge("coffer.conversion.buckets", "Buckets whose conversion is not finished", unfinished::get);
     }
 
     public List<Job> jobs(GatewayShare.Source share, Duration packAfter) {
         Packer packer = packing(share, packAfter);
+        TierUpkeep upkeep = upkeep(share);
+        metrics.include(upkeep);
         return List.of(
                 Job.of(JobKind.CONVERSION, conversion(share), Duration.ZERO, BETWEEN_CONVERSION_ROUNDS)
                         .resting(new Pace(metadata::routedCalls, Ticker.SYSTEM)::restFactor)
                         .firstAfter(BETWEEN_CONVERSION_ROUNDS),
                 Job.of(JobKind.PACKING, packer, () -> Duration.ZERO, packer::betweenSweeps)
                         .resting(new Pace(metadata::routedCalls, Ticker.SYSTEM)::restFactor)
-                        .firstAfter(packer.betweenSweeps()));
+                        .firstAfter(packer.betweenSweeps()),
+                moves(share).job(),
+                restores(share).job(),
+                upkeep.job());
+    }
+
+    public ClassMover moves(GatewayShare.Source share) {
+        return new ClassMover(this, share);
+    }
+
+    public Restorer restores(GatewayShare.Source share) {
+        return new Restorer(this, share);
+    }
+
+    public TierUpkeep upkeep(GatewayShare.Source share) {
+        return new TierUpkeep(this, share);
     }
 
     public Converter conversion(GatewayShare.Source share) {
@@ -92,6 +126,11 @@ public final class Rewrites implements Measured {
         return new Packer(this, share, packAfter);
     }
 
+    /** For decisions by which a group that was left out would lose its data. */
+    List<GroupId> currentBucketGroups() throws RequestException {
+        return maps.refresh().bucketGroups();
+    }
+
     List<GroupId> bucketGroups() throws RequestException {
         return maps.get().bucketGroups();
     }
@@ -99,11 +138,16 @@ public final class Rewrites implements Measured {
     /** A partition with the layout of its bucket's policy, by a cluster map that knows the volumes of these runs. */
     RunRewriter.Target target(Bucket bucket, Partition partition, List<FoundRun> runs)
             throws JobException, RequestException {
-        String name = writer.policyOf(bucket);
+        return target(bucket, partition, writer.policyOf(bucket), runs);
+    }
+
+    private RunRewriter.Target target(Bucket bucket, Partition partition, String name, List<FoundRun> runs)
+            throws JobException, RequestException {
         ClusterMap cached = maps.get();
         boolean isCurrent = cached.policy(name).isPresent()
                 && runs.stream()
                         .allMatch(run -> !(run.stored() instanceof DataRun.ExtentRun(ExtentSlice slice))
+                                || slice.volume().isTier()
                                 || cached.volumes().containsKey(slice.volume()));
         ClusterMap map = isCurrent ? cached : maps.refresh();
         Known known = layouts.get(name);
@@ -118,6 +162,47 @@ public final class Rewrites implements Measured {
             layouts.put(name, known);
         }
         return new RunRewriter.Target(bucket, partition, known.layout());
+    }
+
+    /** Divides runs by the class that their bytes belong in. Those of the bucket's own policy have none. */
+    Map<Optional<StorageClass>, List<FoundRun>> byClass(Bucket bucket, List<FoundRun> runs) throws RequestException {
+        // The definitions are read after the runs, so that none of their classes is too new to be known.
+        List<StorageClass> classes = runs.stream().anyMatch(run -> run.storageClass() != 0)
+                ? tiers.classes().all()
+                : List.of();
+        Map<Optional<StorageClass>, List<FoundRun>> divided = new LinkedHashMap<>();
+        for (FoundRun run : runs) {
+            divided.computeIfAbsent(
+                            tiers.classes().placeOf(bucket, classes, run.storageClass()), _ -> new ArrayList<>())
+                    .add(run);
+        }
+        return divided;
+    }
+
+    /** Moves those of the runs that are not in the place of a class. */
+    RunRewriter.Result place(Bucket bucket, Partition partition, Optional<StorageClass> wanted, List<FoundRun> runs)
+            throws JobException, RefusedException, RequestException {
+        if (wanted.map(StorageClass::tier).isEmpty()) {
+            RunRewriter.Target target =
+                    target(bucket, partition, wanted.map(StorageClass::policy).orElse(writer.policyOf(bucket)), runs);
+            return rewriter.rewrite(
+                    target,
+                    runs.stream()
+                            .filter(run -> !target.layout().fits(run.stored()))
+                            .toList());
+        }
+        StorageClass tier = wanted.orElseThrow();
+        List<FoundRun> elsewhere = runs.stream()
+                .filter(run -> run.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)
+                        && !slice.volume().equals(tier.id()))
+                .toList();
+        try {
+            return elsewhere.isEmpty()
+                    ? RunRewriter.Result.NOTHING
+                    : rewriter.upload(target(bucket, partition, List.of()), tiers.own(tier), elsewhere);
+        } catch (RemoteException e) {
+            throw new JobException(String.valueOf(e.getMessage()));
+        }
     }
 
     @Override

@@ -5,6 +5,8 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.erasure.PackIndex;
 import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.VersionId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.JobException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -18,8 +20,12 @@ import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.rewrite.RunReplacement;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.UriEncoding;
 import io.coffer.gateway.store.extent.ExtentCopier;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.remote.RemoteException;
+import io.coffer.gateway.store.tier.OwnedTier;
+import io.coffer.gateway.store.tier.TierObject;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -50,6 +57,9 @@ final class RunRewriter {
     /** Enough to overlap the syncs and round trips, and few beside the requests of clients. */
     private static final int AT_A_TIME = 4;
 
+    /** S3 takes 2 KiB of user metadata. */
+    private static final int MAX_NOTED_KEY_CHARS = 1500;
+
     private final MetadataService metadata;
     private final ExtentCopier copier;
     private final Executor workers;
@@ -65,7 +75,16 @@ final class RunRewriter {
      * @param failed the keys of the runs that could not be copied
      * @param problem the last reason for that; empty if none failed
      */
-    record Result(long bytes, Set<String> failed, String problem) {}
+    record Result(long bytes, Set<String> failed, String problem) {
+
+        static final Result NOTHING = new Result(0, Set.of(), "");
+
+        Result and(Result other) {
+            Set<String> keys = new TreeSet<>(failed);
+            keys.addAll(other.failed);
+            return new Result(bytes + other.bytes, keys, other.problem.isEmpty() ? problem : other.problem);
+        }
+    }
 
     /** Stored bytes, and the runs that lie in them. */
     private record Source(List<FoundRun> runs) {
@@ -102,14 +121,38 @@ final class RunRewriter {
      * @throws JobException if no volume takes the bytes now
      */
     Result rewrite(Target target, List<FoundRun> runs) throws JobException, RefusedException, RequestException {
+        Batch batch = new Batch(target);
+        batch.plan(sourcesOf(runs));
+        return batch.run();
+    }
+
+    /**
+     * Moves runs that lie in extents to a remote tier.
+     *
+     * @throws JobException if the tier fails
+     */
+    Result upload(Target target, OwnedTier tier, List<FoundRun> runs)
+            throws JobException, RefusedException, RequestException {
+        Batch batch = new Batch(target);
+        batch.planUploads(tier, sourcesOf(runs));
+        return batch.run();
+    }
+
+    /** Moves a run whose extent is lost to a new copy of another extent with the same bytes. */
+    Result rescue(Target target, FoundRun run, ExtentSlice same)
+            throws JobException, RefusedException, RequestException {
+        Batch batch = new Batch(target);
+        batch.writeAlone(new Source(List.of(run)), new DataRun.ExtentRun(same));
+        return batch.run();
+    }
+
+    private static Collection<Source> sourcesOf(List<FoundRun> runs) {
         Map<ByteBuffer, Source> sources = new LinkedHashMap<>();
         runs.forEach(run -> sources.computeIfAbsent(
                         RunReplacement.fingerprint(run.stored()), any -> new Source(new ArrayList<>()))
                 .runs()
                 .add(run));
-        Batch batch = new Batch(target);
-        batch.plan(sources.values());
-        return batch.run();
+        return sources.values();
     }
 
     /** The work of one call. */
@@ -160,9 +203,51 @@ final class RunRewriter {
             }
         }
 
+        void planUploads(OwnedTier tier, Collection<Source> sources) {
+            List<RunReplacement> following = new ArrayList<>();
+            for (Source source : sources) {
+                ExtentSlice successor = source.runs().getFirst().successor();
+                if (successor != null && successor.volume().equals(tier.id())) {
+                    following.addAll(source.replacements(successor));
+                } else if (source.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)) {
+                    tasks.add(() -> upload(tier, source, slice));
+                }
+            }
+            tasks.add(() -> follow(following));
+        }
+
+        private void upload(OwnedTier tier, Source source, ExtentSlice slice)
+                throws JobException, RefusedException, RequestException {
+            ExtentId id = copier.successor(slice);
+            List<RunReplacement> replacements = source.replacements(successor(source, id, tier.id(), null));
+            try {
+                boolean taken = tier.store(
+                        new TierObject(id, source.length()),
+                        (position, into) -> copier.read(slice, position, into),
+                        notes(source.runs().getFirst()),
+                        () -> commit(replacements));
+                finish(taken, source.length(), replacements);
+            } catch (ChunkException e) {
+                fail(source, e);
+            } catch (RemoteException e) {
+                throw new JobException(String.valueOf(e.getMessage()));
+            }
+        }
+
+        private Map<String, String> notes(FoundRun run) {
+            String key = UriEncoding.path(run.key());
+            return Map.of(
+                    "coffer-bucket",
+                    UriEncoding.path(target.bucket().qualifiedName()),
+                    "coffer-key",
+                    key.substring(0, Math.min(key.length(), MAX_NOTED_KEY_CHARS)),
+                    "coffer-version",
+                    run.version() == 0 ? "upload" : new VersionId(run.version()).toString());
+        }
+
         private void planAlone(Source source) {
             if (saves(layout.costAlone(source.length()), cost(source))) {
-                tasks.add(() -> writeAlone(source));
+                tasks.add(() -> writeAlone(source, source.stored()));
             }
         }
 
@@ -213,14 +298,15 @@ final class RunRewriter {
             }
         }
 
-        private void writeAlone(Source source) throws JobException, RefusedException, RequestException {
+        /** @param from has the source's bytes */
+        private void writeAlone(Source source, DataRun from) throws JobException, RefusedException, RequestException {
             Volume volume = choose(layout.policy().kindFor(source.length()), any -> true);
             ExtentId id = source.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)
                     ? copier.successor(slice)
                     : copier.newId();
-            List<RunReplacement> replacements = source.replacements(successor(source, id, volume, null));
+            List<RunReplacement> replacements = source.replacements(successor(source, id, volume.id(), null));
             try {
-                boolean taken = switch (source.stored()) {
+                boolean taken = switch (from) {
                     case DataRun.ExtentRun(ExtentSlice slice) ->
                         copier.copy(slice, volume, id, () -> commit(replacements));
                     case DataRun.InlineRun inline ->
@@ -248,7 +334,7 @@ final class RunRewriter {
                     long origin = read(source, content.slice(start, source.length()));
                     entries.add(new PackIndex.Entry(origin, start, source.length()));
                     List<RunReplacement> all = source.replacements(
-                            successor(source, id, volume, new Packing(pack.length(), start, origin)));
+                            successor(source, id, volume.id(), new Packing(pack.length(), start, origin)));
                     replacements.add(all.getFirst());
                     further.addAll(all.subList(1, all.size()));
                 } catch (ChunkException e) {
@@ -282,10 +368,10 @@ final class RunRewriter {
             };
         }
 
-        private ExtentSlice successor(Source source, ExtentId id, Volume volume, @Nullable Packing packing) {
+        private ExtentSlice successor(Source source, ExtentId id, VolumeId volume, @Nullable Packing packing) {
             return new ExtentSlice(
                     id,
-                    volume.id(),
+                    volume,
                     target.partition().group(),
                     source.length(),
                     0,

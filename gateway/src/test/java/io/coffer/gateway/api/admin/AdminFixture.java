@@ -86,6 +86,8 @@ import io.coffer.gateway.store.object.BucketService;
 import io.coffer.gateway.store.object.ObjectReader;
 import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.remote.Remotes;
+import io.coffer.gateway.store.tier.S3TierBucket;
+import io.coffer.gateway.store.tier.Tiers;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -279,6 +281,12 @@ abstract class AdminFixture {
                     new SecureRandom())),
             remotes,
             replications,
+            new Tiers(
+                    metadata,
+                    new ClusterMapCache(metadata, InstantSource.system()),
+                    tier -> new S3TierBucket(remotes, tier),
+                    SecureRandom::new,
+                    Ticker.SYSTEM),
             () -> notReady,
             () -> copied,
             () -> "coffer_up 1\n",

@@ -270,6 +270,14 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FTAL      POST buckets/lab-data/replication/stop {}
             FOTAL     POST buckets/lab-data/replication/resync {}
             FOTAL     POST buckets/lab-data/replication/verify {}
+            FOR       GET tiers
+            FOR       GET tier-backlog
+            F         PUT tiers/T {}
+            FO        POST tiers/T/recall
+            FO        POST tiers/T/resume
+            F         POST tiers/T/take-over
+            F         POST tiers/T/sweep {}
+            F         DELETE tiers/T
             FOR       GET remotes
             F         PUT remotes/r {}
             F         DELETE remotes/r

@@ -143,8 +143,8 @@ class RequestHeadersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"GLACIER", "DEEP_ARCHIVE", "OUTPOSTS", "standard", "x"})
-    void storageClassesThatPromiseSomethingElseAreRefused(String storageClass) {
+    @ValueSource(strings = {"A,B", "standard", "x"})
+    void malformedStorageClassesAreRefused(String storageClass) {
         assertError(
                 RequestError.INVALID_STORAGE_CLASS, () -> attributes(Headers.of("x-amz-storage-class", storageClass)));
     }

@@ -157,7 +157,7 @@ final class LifecycleConfigurationTest {
                 HEAD + "<Expiration><ExpiredObjectAllVersions>true</ExpiredObjectAllVersions></Expiration>",
                 HEAD + "<Expiration><ExpiredObjectAllVersions>false</ExpiredObjectAllVersions></Expiration>",
                 HEAD + "<AbortIncompleteMultipartUpload/>",
-                HEAD + "<Transition><Days>1</Days><StorageClass>COLD</StorageClass></Transition>",
+                HEAD + "<Transition><Days>1</Days><StorageClass>STANDARD</StorageClass></Transition>",
                 HEAD + "<Transition><StorageClass>GLACIER</StorageClass></Transition>",
                 HEAD + "<Transition><Days>1</Days></Transition>",
                 HEAD
@@ -216,10 +216,14 @@ final class LifecycleConfigurationTest {
                 "<AbortIncompleteMultipartUpload><DaysAfterInitiation>0</DaysAfterInitiation></AbortIncompleteMultipartUpload>|InvalidArgument|'DaysAfterInitiation'"
                         + " for AbortIncompleteMultipartUpload action must be a positive integer",
                 "|InvalidRequest|At least one action needs to be specified in a rule",
-                "<Transition><Days>30</Days><StorageClass>GLACIER</StorageClass></Transition>|InvalidStorageClass"
-                        + "|The storage class you specified is not valid: lifecycle transitions are not offered, because there is one storage class",
-                "<NoncurrentVersionTransition><NoncurrentDays>3</NoncurrentDays><StorageClass>STANDARD_IA</StorageClass></NoncurrentVersionTransition>|InvalidStorageClass|The"
-                        + " storage class you specified is not valid: lifecycle transitions are not offered, because there is one storage class",
+                "<Transition><Days>-1</Days><StorageClass>A</StorageClass></Transition>|InvalidArgument"
+                        + "|'Days' in Transition action must be nonnegative",
+                "<Transition><Days>1</Days><StorageClass>A</StorageClass></Transition><Transition><Days>2</Days><StorageClass>A</StorageClass></Transition>|InvalidRequest"
+                        + "|'StorageClass' must be different for 'Transition' actions in same 'Rule' with filter '(prefix=)'",
+                "<Transition><Days>3</Days><StorageClass>A</StorageClass></Transition><Expiration><Days>3</Days></Expiration>|InvalidArgument"
+                        + "|'Days' in the Expiration action for filter '(prefix=)' must be greater than 'Days' in the Transition action",
+                "<Transition><Days>3</Days><StorageClass>A</StorageClass></Transition><Expiration><Date>2030-01-01T00:00:00Z</Date></Expiration>|InvalidRequest"
+                        + "|Found mixed 'Date' and 'Days' based Expiration and Transition actions in lifecycle rule for filter '(prefix=)'",
             })
     void actionsHaveBounds(@Nullable String action, String code, String message) {
         assertRefused(code, message, "<Rule>" + HEAD + (action == null ? "" : action) + "</Rule>");
@@ -340,8 +344,8 @@ final class LifecycleConfigurationTest {
         Map.of(
                         "<DelMarkerExpiration><Days>1</Days></DelMarkerExpiration>",
                                 "DelMarkerExpiration is not offered",
-                        "<Transition><Days>1</Days><StorageClass>WARM</StorageClass></Transition>",
-                                "transitions are not offered")
+                        "<Transition><Days>1</Days><StorageClass>warm</StorageClass></Transition>",
+                                "the operator has defined")
                 .forEach((action, cause) -> assertThat(
                                 catchThrowableOfType(RequestException.class, () -> one(HEAD + action)))
                         .hasMessageContaining(cause));

@@ -25,6 +25,7 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.ManualTime;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ResponseSink;
@@ -39,6 +40,8 @@ import io.coffer.gateway.store.payload.DataKeys;
 import io.coffer.gateway.store.payload.DataSeal;
 import io.coffer.gateway.store.payload.ObjectBody;
 import io.coffer.gateway.store.payload.WrappingKey;
+import io.coffer.gateway.store.tier.MemoryTierBucket;
+import io.coffer.gateway.store.tier.Tiers;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -78,12 +81,16 @@ abstract class ObjectDataFixture {
     final ClusterMapCache maps = new ClusterMapCache(metadata, InstantSource.system());
     final ManualTime time = new ManualTime(1);
     final MemberHealth health = new MemberHealth(time);
+    final MemoryTierBucket remote = new MemoryTierBucket();
+    final Tiers tiers = new Tiers(metadata, maps, _ -> remote, () -> random, time);
     final ChunkPlaces places = new ChunkPlaces(
             maps,
             node -> Optional.of(store),
             health,
             (volume, extent, index) -> repairs.add(volume.id().value() + "/" + index),
-            "");
+            "",
+            new MetricSet(),
+            tiers.reads());
     final ObjectReader reader = new ObjectReader(metadata, places, buffers);
     final ObjectWriter writer = new ObjectWriter(
             places,

@@ -42,7 +42,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,7 +61,13 @@ abstract class RewriteFixture extends CompressionFixture {
 
     final BucketService buckets = new BucketService(metadata, new BucketCache(metadata, InstantSource.system()));
     final Rewrites rewrites = new Rewrites(
-            metadata, maps, buckets, writer, Runnable::run, () -> Instant.now().plus(ahead));
+            metadata,
+            maps,
+            buckets,
+            writer,
+            tiers,
+            Runnable::run,
+            () -> Instant.now().plus(ahead));
     final Converter converter = rewrites.conversion(() -> hash -> true);
 
     @BeforeEach
@@ -211,8 +219,15 @@ abstract class RewriteFixture extends CompressionFixture {
     void reclaim() throws Exception {
         ahead = ahead.plusMinutes(16);
         group.tell(GROUP, new ReclaimCommand.ReleaseParts(1000));
-        List<ExtentSlice> due = group.ask(GROUP, new ReclaimQuery.DueExtents(Long.MAX_VALUE, 1000))
-                .extents();
+        Map<Boolean, List<ExtentSlice>> inTiers =
+                group.ask(GROUP, new ReclaimQuery.DueExtents(Long.MAX_VALUE, 1000)).extents().stream()
+                        .collect(Collectors.partitioningBy(
+                                slice -> slice.volume().isTier()));
+        group.tell(
+                GROUP,
+                new ReclaimCommand.PostponeExtents(
+                        inTiers.get(true).stream().map(ExtentSlice::extent).toList()));
+        List<ExtentSlice> due = inTiers.get(false);
         for (ExtentSlice slice : due) {
             List<Member> holders = group.map().volumes().get(slice.volume()).members();
             for (int index = 0; index < holders.size(); index++) {

@@ -98,8 +98,12 @@ public final class ReclaimQueue {
                 Rows<ExtentSlice> extents = extents(reader, Long.MAX_VALUE);
                 Rows<Boolean> releases = releases(reader, Long.MAX_VALUE)) {
             for (; counts.valid(); counts.next()) {
-                volumes.add(ReclaimRows.postponedVolume(counts.key()));
-                postponed += counts.value();
+                VolumeId volume = ReclaimRows.postponedVolume(counts.key());
+                // The deletions of a remote tier wait for a gateway, and not for a disk.
+                if (!volume.isTier()) {
+                    volumes.add(volume);
+                    postponed += counts.value();
+                }
             }
             return new ReclaimBacklog(firstDue(extents), firstDue(releases), volumes, postponed);
         }

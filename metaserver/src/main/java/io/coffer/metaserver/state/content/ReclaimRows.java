@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.content;
 
+import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.UploadId;
@@ -50,6 +51,8 @@ public final class ReclaimRows {
     private static final byte PARTITION_UPLOADS = 4;
     private static final byte CHAIN_END = 5;
     private static final byte CLIENT_TOKEN = 6;
+    private static final byte RESTORED_COPY = 7;
+    private static final byte RESTORE_ROW = 8;
 
     private ReclaimRows() {}
 
@@ -82,6 +85,10 @@ public final class ReclaimRows {
                 row.put(ASSEMBLY_PARTS).putLong(upload.high()).putLong(upload.low());
             case ReleaseTask.PartitionUploads(PartitionId partition) ->
                 row.put(PARTITION_UPLOADS).putLong(partition.value());
+            case ReleaseTask.RestoredCopy(ExtentId remote) ->
+                row.put(RESTORED_COPY).putLong(remote.high()).putLong(remote.low());
+            case ReleaseTask.RestoreRow(BucketId bucket, long sequence) ->
+                row.put(RESTORE_ROW).putLong(bucket.value()).putLong(sequence);
             case ReleaseTask.ChainEnd(long chain, long end) ->
                 row.put(CHAIN_END).putLong(chain).putLong(end);
             case ReleaseTask.ClientTokenRow(long high, long low) ->
@@ -112,6 +119,8 @@ public final class ReclaimRows {
             case UPLOAD_PARTS -> new ReleaseTask.UploadParts(new UploadId(task.getLong(), task.getLong()));
             case ASSEMBLY_PARTS -> new ReleaseTask.AssemblyParts(new UploadId(task.getLong(), task.getLong()));
             case PARTITION_UPLOADS -> new ReleaseTask.PartitionUploads(new PartitionId(task.getLong()));
+            case RESTORED_COPY -> new ReleaseTask.RestoredCopy(new ExtentId(task.getLong(), task.getLong()));
+            case RESTORE_ROW -> new ReleaseTask.RestoreRow(new BucketId(task.getLong()), task.getLong());
             case CHAIN_END -> new ReleaseTask.ChainEnd(task.getLong(), task.getLong());
             case CLIENT_TOKEN -> new ReleaseTask.ClientTokenRow(task.getLong(), task.getLong());
             default -> throw new IllegalArgumentException("unknown kind of release: " + kind);

@@ -1,5 +1,7 @@
 package io.coffer.metaserver.state.content;
 
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.UploadId;
 
@@ -19,6 +21,12 @@ public sealed interface ReleaseTask {
 
     /** The parts of an assembly that nothing refers to, and the assembly. */
     record AssemblyParts(UploadId upload) implements ReleaseTask {}
+
+    /** The local copy of a remote extent, unless it was prolonged. */
+    record RestoredCopy(ExtentId remote) implements ReleaseTask {}
+
+    /** The record that a version is restored, unless it was prolonged. */
+    record RestoreRow(BucketId bucket, long sequence) implements ReleaseTask {}
 
     /** The uploads that were in progress when a partition was closed. */
     record PartitionUploads(PartitionId partition) implements ReleaseTask {}

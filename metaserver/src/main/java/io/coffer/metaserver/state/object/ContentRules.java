@@ -19,6 +19,7 @@ import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.Forwards;
 import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.ReleaseTask;
+import io.coffer.metaserver.state.content.RestoredCopies;
 import io.coffer.metaserver.state.content.Retired;
 import io.coffer.metaserver.state.content.RewriteRows;
 import io.coffer.metaserver.state.content.SealFences;
@@ -26,6 +27,7 @@ import io.coffer.metaserver.state.content.StandInQueue;
 import io.coffer.metaserver.state.content.StoredAssembly;
 import io.coffer.metaserver.state.content.StoredExtent;
 import io.coffer.metaserver.state.content.StoredRun;
+import io.coffer.metaserver.state.content.TierRows;
 import io.coffer.metaserver.state.content.VolumeFences;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
@@ -290,6 +292,10 @@ public final class ContentRules {
             return;
         }
         ReclaimQueue.add(tx, self, id, extent, nowMillis);
+        if (extent.volume().isTier()) {
+            TierRows.countExtent(tx, extent, -1, 1);
+            RestoredCopies.drop(tx, id, nowMillis);
+        }
         if (stored.standsInFor() != null && id.equals(stored.extent())) {
             StandInQueue.remove(tx, id);
         }

@@ -143,6 +143,7 @@ public final class KeyVersions {
             moveToOthers(current);
         }
         SealFences.moved(tx, version.content());
+        Revisits.noteVersion(scope, key, version.attributes());
         if (version.deleteMarker()) {
             putOther(version);
             tx.put(ObjectRows.MARKERS, reader.objectRow(), version.sequence());

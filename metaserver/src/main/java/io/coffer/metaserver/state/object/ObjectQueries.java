@@ -19,6 +19,7 @@ import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.PartLayout;
+import io.coffer.metaserver.state.content.RestoredCopies;
 import io.coffer.metaserver.state.content.Retired;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
@@ -70,7 +71,9 @@ public final class ObjectQueries {
 
     /** The runs of the window as far as one answer goes; at least one, unless the window is empty. */
     private static List<DataRun> runs(Reader reader, Content content, Bytes bytes) {
-        return ContentReader.read(reader, content, bytes.offset(), bytes.window(), BOUNDS);
+        List<DataRun> runs = ContentReader.read(reader, content, bytes.offset(), bytes.window(), BOUNDS);
+        runs.replaceAll(run -> RestoredCopies.resolve(reader, run));
+        return runs;
     }
 
     /** @throws RefusedException NO_SUCH_KEY, NO_SUCH_VERSION, or what {@link Partitions} says */

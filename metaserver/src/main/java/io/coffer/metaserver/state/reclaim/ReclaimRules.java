@@ -21,15 +21,18 @@ import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.ReclaimRows;
 import io.coffer.metaserver.state.content.ReleaseTask;
+import io.coffer.metaserver.state.content.RestoredCopies;
 import io.coffer.metaserver.state.content.Retired;
 import io.coffer.metaserver.state.content.RewriteRows;
 import io.coffer.metaserver.state.content.StoredExtent;
 import io.coffer.metaserver.state.content.StoredPart;
 import io.coffer.metaserver.state.content.StoredPiece;
+import io.coffer.metaserver.state.content.TierRows;
 import io.coffer.metaserver.state.content.VolumeFences;
 import io.coffer.metaserver.state.object.ChainRules;
 import io.coffer.metaserver.state.object.ContentRules;
 import io.coffer.metaserver.state.object.ObjectRows;
+import io.coffer.metaserver.state.object.TierRules;
 import io.coffer.metaserver.state.upload.StoredUpload;
 import io.coffer.metaserver.state.upload.UploadRows;
 import io.coffer.metaserver.state.upload.UploadRules;
@@ -65,6 +68,7 @@ public final class ReclaimRules {
         return dequeue(tx, stamp, c.extents(), (id, extent) -> {
             tx.delete(ContentRows.EXTENTS, ContentRows.extent(id));
             RewriteRows.forget(tx, id);
+            TierRows.countExtent(tx, extent, 0, -1);
             ReclaimQueue.remove(tx, id, extent);
         });
     }
@@ -123,6 +127,16 @@ public final class ReclaimRules {
                 case ReleaseTask.RetiredContent(long id) -> releaseRetired(id);
                 case ReleaseTask.UploadParts(UploadId upload) -> releaseParts(upload);
                 case ReleaseTask.ClientTokenRow(long high, long low) -> forgetToken(high, low);
+                case ReleaseTask.RestoredCopy(ExtentId remote) -> {
+                    RestoredCopies.expire(tx, remote, stamp.nowMillis());
+                    done(1);
+                    yield true;
+                }
+                case ReleaseTask.RestoreRow row -> {
+                    TierRules.expire(tx, stamp, row);
+                    done(1);
+                    yield true;
+                }
                 case ReleaseTask.ChainEnd(long chain, long end) -> releaseEnd(chain, end);
                 case ReleaseTask.AssemblyParts(UploadId upload) -> releaseAssembly(upload);
                 case ReleaseTask.PartitionUploads(PartitionId partition) -> abortUploads(partition);

@@ -2,6 +2,7 @@ package io.coffer.metaserver.state.rewrite;
 
 import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
@@ -37,7 +38,7 @@ final class PrivateContent {
     private final PartitionScope scope;
     private final Transaction tx;
 
-    /** The chains that only one key uses. The check reads all pieces, so a command makes it once. */
+    /** The chains that only one key and class use. The check reads all pieces, so a command makes it once. */
     private final Set<Long> privateChains = new HashSet<>();
 
     PrivateContent(PartitionScope scope) {
@@ -69,15 +70,20 @@ final class PrivateContent {
         return new Content.Assembly(copy);
     }
 
-    /** Returns the chain if only versions of this key use it. Otherwise all those versions get one copy of it, and are stored. */
-    Content.Chain of(Content.Chain chain, String key) throws RefusedException {
+    /** Returns the chain if only versions of this key and storage class use it. Otherwise all those versions get one copy of it, and are stored. */
+    Content.Chain of(Content.Chain chain, String key, ClassMark mark) throws RefusedException {
         if (privateChains.contains(chain.id())) {
             return chain;
         }
         Map<byte[], StoredPiece> pieces = rows(ContentRows.PIECES, Keys.number(chain.id()));
         long references =
                 pieces.values().stream().mapToLong(StoredPiece::references).sum();
-        List<User> users = references == 1 ? List.of() : users(chain.id(), key);
+        List<User> users = references == 1
+                ? List.of()
+                : users(chain.id(), key).stream()
+                        .filter(user ->
+                                ClassMark.of(user.version().attributes()).equals(mark))
+                        .toList();
         long id = references == 1 || references == users.size() ? chain.id() : copy(pieces, users);
         privateChains.add(id);
         return new Content.Chain(id, chain.length(), chain.parts());

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.rewrite;
 
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -7,11 +8,13 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.identity.CountReply;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.rewrite.ListRevisits;
 import io.coffer.common.metadata.rewrite.Revisit;
 import io.coffer.common.metadata.rewrite.RevisitsReply;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.rewrite.RunReplacement;
+import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.bucket.Revisits;
@@ -26,6 +29,7 @@ import io.coffer.metaserver.state.content.StoredRun;
 import io.coffer.metaserver.state.content.VolumeFences;
 import io.coffer.metaserver.state.object.ContentRules;
 import io.coffer.metaserver.state.object.StoredVersion;
+import io.coffer.metaserver.state.upload.StoredUpload;
 import io.coffer.metaserver.state.upload.UploadRows;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
@@ -131,7 +135,9 @@ public final class RewriteRules {
 
     private boolean replaceInUpload(RunPosition at, RunReplacement replacement) throws RefusedException {
         // The parts of an upload that was completed may be shared.
-        return tx.get(UploadRows.UPLOADS, at.rowKey()) != null
+        StoredUpload upload = tx.get(UploadRows.UPLOADS, at.rowKey());
+        return upload != null
+                && mayMove(upload.attributes(), replacement)
                 && replaceInPart(
                         ContentRows.part(UploadRows.uploadId(at.rowKey()), at.part()), at.offset(), replacement);
     }
@@ -139,19 +145,32 @@ public final class RewriteRules {
     private boolean replaceInVersion(RunPosition at, RunReplacement replacement) throws RefusedException {
         StoredVersion version = tx.get(at.versions(), at.rowKey());
         return version != null
+                && mayMove(version.attributes(), replacement)
                 && at.offset() >= 0
                 && at.offset() < version.size()
                 && replaceIn(
                         version.content(),
                         at.offset(),
                         at.key(),
+                        ClassMark.of(version.attributes()),
                         replacement,
                         content -> tx.put(at.versions(), at.rowKey(), version.withContent(content)));
     }
 
+    /** The sender may not know yet that a version has left the class of a remote tier. */
+    private static boolean mayMove(ObjectAttributes attributes, RunReplacement replacement) {
+        VolumeId to = replacement.successor().volume();
+        return !to.isTier() || ClassMark.of(attributes).id() == to.value();
+    }
+
     /** @param store puts other content into the row that has this one */
     private boolean replaceIn(
-            Content content, long offset, String key, RunReplacement replacement, Consumer<Content> store)
+            Content content,
+            long offset,
+            String key,
+            ClassMark mark,
+            RunReplacement replacement,
+            Consumer<Content> store)
             throws RefusedException {
         switch (content) {
             case Content.Runs runs -> {
@@ -166,7 +185,7 @@ public final class RewriteRules {
                         ContentRows.part(own.upload(), part.number()), offset - part.offset(), replacement);
             }
             case Content.Chain shared -> {
-                long chain = privateContent.of(shared, key).id();
+                long chain = privateContent.of(shared, key, mark).id();
                 byte[] row;
                 StoredPiece piece;
                 try (Rows<StoredPiece> rows = tx.scan(
@@ -178,6 +197,7 @@ public final class RewriteRules {
                         piece.content(),
                         offset - piece.offset(),
                         key,
+                        mark,
                         replacement,
                         now -> tx.put(ContentRows.PIECES, row, piece.withContent(now)));
             }

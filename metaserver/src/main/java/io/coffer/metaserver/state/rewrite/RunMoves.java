@@ -10,6 +10,7 @@ import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.Forwards;
 import io.coffer.metaserver.state.content.StoredExtent;
 import io.coffer.metaserver.state.content.StoredRun;
+import io.coffer.metaserver.state.content.TierRows;
 import io.coffer.metaserver.state.object.ContentRules;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
@@ -69,6 +70,7 @@ public final class RunMoves {
                     successor.packing() == null ? null : bucket,
                     0);
             tx.put(ContentRows.EXTENTS, ContentRows.extent(successor.extent()), unused.plusRun(successor, 1));
+            TierRows.countExtent(tx, unused, 1, 0);
         }
         replaced.add(run);
         return new StoredRun.InExtent(

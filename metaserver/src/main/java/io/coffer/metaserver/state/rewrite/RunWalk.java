@@ -11,6 +11,7 @@ import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.rewrite.FindRuns;
 import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.rewrite.FoundRuns;
+import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.Partitions;
 import io.coffer.metaserver.state.bucket.StoredPartition;
@@ -25,6 +26,7 @@ import io.coffer.metaserver.state.content.StoredPiece;
 import io.coffer.metaserver.state.content.StoredRun;
 import io.coffer.metaserver.state.object.ObjectRows;
 import io.coffer.metaserver.state.object.StoredVersion;
+import io.coffer.metaserver.state.upload.StoredUpload;
 import io.coffer.metaserver.state.upload.UploadRows;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
@@ -54,6 +56,11 @@ public final class RunWalk {
     private long extentBytes;
     private long inlineBytes;
 
+    /** The sequence of the version that the walk is at, or 0 at an upload. */
+    private long sequence;
+
+    private long storageClass;
+
     /** Set when the page is full. */
     private @Nullable RunPosition next;
 
@@ -80,7 +87,7 @@ public final class RunWalk {
     private ByteBuffer from(RunPosition start) {
         RunPosition.Section following = switch (start.section()) {
             case UPLOADS -> {
-                scan(UploadRows.UPLOADS, start, (at, upload) -> addUpload(at));
+                scan(UploadRows.UPLOADS, start, this::addUpload);
                 yield RunPosition.Section.OBJECTS;
             }
             case OBJECTS -> {
@@ -135,12 +142,16 @@ public final class RunWalk {
     }
 
     private void addVersion(RunPosition from, StoredVersion version) {
+        sequence = version.sequence();
+        storageClass = ClassMark.of(version.attributes()).id();
         if (from.offset() < version.size()) {
             add(version.content(), 0, from, version.modifiedMillis());
         }
     }
 
-    private void addUpload(RunPosition from) {
+    private void addUpload(RunPosition from, StoredUpload stored) {
+        sequence = 0;
+        storageClass = ClassMark.of(stored.attributes()).id();
         UploadId upload = UploadRows.uploadId(from.rowKey());
         try (Rows<StoredPart> parts = reader.scanPrefix(ContentRows.PARTS, ContentRows.assembly(upload))) {
             for (parts.seek(ContentRows.part(upload, from.part())); next == null && parts.valid(); parts.next()) {
@@ -217,6 +228,8 @@ public final class RunWalk {
                 modifiedMillis,
                 stored,
                 successor != null && RunMoves.inUse(reader, successor) != null ? successor : null,
-                liveBytes));
+                liveBytes,
+                sequence,
+                storageClass));
     }
 }

@@ -6,6 +6,7 @@ import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.text.SavedText;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -20,6 +21,7 @@ import io.coffer.gateway.store.remote.Remote;
 import io.coffer.gateway.store.remote.RemoteClient;
 import io.coffer.gateway.store.remote.RemoteException;
 import io.coffer.gateway.store.remote.Remotes;
+import io.coffer.gateway.store.tier.ClassCatalog;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,6 +31,7 @@ public final class RemoteRoutes {
     private static final long MIN_BYTES_PER_SECOND = 64 << 10;
 
     private final Remotes remotes;
+    private final ClassCatalog classes;
     private final AdminScopeCheck reach;
 
     record ListedRemote(
@@ -48,6 +51,7 @@ public final class RemoteRoutes {
 
     private RemoteRoutes(AdminParts parts, AdminScopeCheck reach) {
         this.remotes = parts.remotes();
+        this.classes = parts.tiers().classes();
         this.reach = reach;
     }
 
@@ -151,7 +155,17 @@ public final class RemoteRoutes {
     }
 
     private void remove(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        remotes.remove(existing(request).name());
+        String name = existing(request).name();
+        for (StorageClass defined : classes.all()) {
+            if (defined.tier() != null && defined.tier().remote().equals(name)) {
+                throw new AdminException(
+                        409,
+                        "InUse",
+                        "the storage class " + defined.name()
+                                + " keeps its objects at this remote; remove the class first");
+            }
+        }
+        remotes.remove(name);
     }
 
     private void test(Remote remote) throws AdminException {

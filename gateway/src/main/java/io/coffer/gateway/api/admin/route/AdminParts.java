@@ -38,6 +38,7 @@ import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.object.BucketService;
 import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.remote.Remotes;
+import io.coffer.gateway.store.tier.Tiers;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
@@ -95,6 +96,7 @@ public record AdminParts(
         BucketEvents events,
         Remotes remotes,
         Replications replications,
+        Tiers tiers,
         Supplier<Optional<String>> readiness,
         BooleanSupplier copied,
         Supplier<String> metrics,

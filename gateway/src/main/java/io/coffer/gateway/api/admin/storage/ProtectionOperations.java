@@ -9,6 +9,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.DefaultPoliciesReply;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
+import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -19,6 +20,7 @@ import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
+import io.coffer.gateway.store.tier.ClassCatalog;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,11 +35,13 @@ import org.jspecify.annotations.Nullable;
 final class ProtectionOperations {
     private final MetadataService metadata;
     private final Protections protections;
+    private final ClassCatalog classes;
     private final AdminScopeCheck reach;
 
     ProtectionOperations(AdminParts parts, AdminScopeCheck reach) {
         this.metadata = parts.metadata();
         this.protections = parts.protections();
+        this.classes = parts.tiers().classes();
         this.reach = reach;
     }
 
@@ -114,6 +118,12 @@ final class ProtectionOperations {
         String name = find(map, request.path("policy")).name();
         if (name.equals(protections.configured())) {
             throw AdminException.of(new RefusedException(Refusal.POLICY_IN_USE, "the store is configured with it"));
+        }
+        for (StorageClass defined : classes.all()) {
+            if (defined.policy().equals(name)) {
+                throw AdminException.of(
+                        new RefusedException(Refusal.POLICY_IN_USE, "the storage class " + defined.name() + " has it"));
+            }
         }
         // A built-in policy that nobody has named is not stored, so there is nothing to do.
         if (map.policies().containsKey(name)) {

@@ -74,6 +74,7 @@ public final class CopySources {
             case ReadConditions.Outcome.NotModified(String condition) -> throw WriteConditions.failed(condition);
             case ReadConditions.Outcome.Failed(String condition) -> throw WriteConditions.failed(condition);
         }
+        lookup.restores().requireReadable(bucket, version);
         return new SourceVersion(bucket, name, version);
     }
 

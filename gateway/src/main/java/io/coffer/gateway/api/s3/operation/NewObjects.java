@@ -9,15 +9,22 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.object.NewObject;
 import io.coffer.gateway.store.object.WriteEncryption;
+import io.coffer.gateway.store.tier.ClassCatalog;
 
-/** Completes the description of a new object with the owner, the ACL and the encryption that its sender may have. Thread-safe. */
-public record NewObjects(AccessLists lists, ObjectEncryption encryption) {
+/** Completes the description of a new object with the owner, the ACL, the storage class and the encryption that its sender may have. Thread-safe. */
+public record NewObjects(AccessLists lists, ObjectEncryption encryption, ClassCatalog classes) {
     /** @param given the attributes in the request's headers */
     public NewObject of(Request request, Bucket bucket, ObjectAttributes given, WriteCondition condition)
             throws RequestException {
         AccessLists.Written written = lists.ofWrite(request, bucket);
         WriteEncryption chosen = encryption.ofWrite(request, bucket);
         return new NewObject(
-                bucket, request.key(), written.owner(), written.onto(given), chosen, condition, request.switches());
+                bucket,
+                request.key(),
+                written.owner(),
+                written.onto(classes.assign(bucket, given)),
+                chosen,
+                condition,
+                request.switches());
     }
 }

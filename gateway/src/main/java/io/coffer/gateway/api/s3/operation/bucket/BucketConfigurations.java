@@ -19,6 +19,7 @@ import io.coffer.gateway.feature.event.Notifications;
 import io.coffer.gateway.feature.replication.Replications;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.tier.ClassCatalog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -61,6 +62,7 @@ public final class BucketConfigurations {
             BucketService changes,
             AccessLists lists,
             ObjectEncryption encryption,
+            ClassCatalog classes,
             LogConfigurations logs,
             Notifications notifications,
             Replications replications,
@@ -115,7 +117,7 @@ public final class BucketConfigurations {
                 .but("no dual-layer encryption (aws:kms:dsse)");
         removable(
                         "lifecycle",
-                        new LifecycleRulesCodec(documents, changes, parts.random()),
+                        new LifecycleRulesCodec(documents, changes, parts.classes(), parts.random()),
                         "DeleteBucketLifecycle",
                         "s3:PutLifecycleConfiguration")
                 .get(
@@ -127,7 +129,7 @@ public final class BucketConfigurations {
                         "s3:PutLifecycleConfiguration",
                         Documents::readPromised,
                         MAX_LIFECYCLE_BYTES)
-                .but("no transitions: there is one storage class");
+                .but("transitions need [storage classes](../use/tiering.md) that the operator has defined");
         entry("logging", new LoggingCodec(parts.logs()))
                 .get("GetBucketLogging", "s3:GetBucketLogging", null)
                 .put("PutBucketLogging", "s3:PutBucketLogging", Documents::readRequired, S3Limits.MAX_LIST_BYTES);

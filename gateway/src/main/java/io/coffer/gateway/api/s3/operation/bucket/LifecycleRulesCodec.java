@@ -3,11 +3,13 @@ package io.coffer.gateway.api.s3.operation.bucket;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.lifecycle.LifecycleRule;
 import io.coffer.common.lifecycle.LifecycleRules;
+import io.coffer.common.lifecycle.LifecycleTransition;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.LifecycleDocument;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.StorageClasses;
 import io.coffer.gateway.core.header.TransitionMinimum;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.switches.Choices;
@@ -15,6 +17,7 @@ import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.xml.LifecycleConfiguration;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.tier.ClassCatalog;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -25,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param random a source for the calling thread
  */
-record LifecycleRulesCodec(BucketDocuments documents, BucketService changes, Supplier<RandomGenerator> random)
+record LifecycleRulesCodec(
+        BucketDocuments documents, BucketService changes, ClassCatalog classes, Supplier<RandomGenerator> random)
         implements RemovableCodec<LifecycleRules> {
     @Override
     public LifecycleRules parse(ByteBuffer document, Request request) throws RequestException {
@@ -47,6 +51,16 @@ record LifecycleRulesCodec(BucketDocuments documents, BucketService changes, Sup
         }
         if (asked.rules().stream().anyMatch(LifecycleRule::extendsAmazons)) {
             changes.requireVersion(KnownVersions.DISK_FAULTS);
+        }
+        for (String name : asked.rules().stream()
+                .flatMap(rule -> rule.transitions().stream())
+                .map(LifecycleTransition::storageClass)
+                .distinct()
+                .toList()) {
+            if (classes.active(name).isEmpty()) {
+                throw StorageClasses.undefined(name);
+            }
+            classes.require(bucket, name);
         }
         changes.put(bucket, DocumentKind.LIFECYCLE, LifecycleDocument.write(asked));
     }

@@ -35,6 +35,7 @@ import io.coffer.gateway.store.object.NewObject;
 import io.coffer.gateway.store.object.ObjectCopy;
 import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.object.SourceVersion;
+import io.coffer.gateway.store.tier.ClassCatalog;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Set;
@@ -59,6 +60,7 @@ public final class CopyObject implements Operation {
     private final AccessLists lists;
     private final CopySources sources;
     private final ObjectEncryption encryption;
+    private final ClassCatalog classes;
     private final ExpiryHeaders expiry;
 
     public CopyObject(
@@ -67,7 +69,9 @@ public final class CopyObject implements Operation {
             AccessLists lists,
             CopySources sources,
             ObjectEncryption encryption,
+            ClassCatalog classes,
             ExpiryHeaders expiry) {
+        this.classes = classes;
         this.objects = objects;
         this.buckets = buckets;
         this.lists = lists;
@@ -137,7 +141,7 @@ public final class CopyObject implements Operation {
                 bucket,
                 request.key(),
                 change.written().owner(),
-                change.attributesOf(source.version()),
+                classes.assign(bucket, change.attributesOf(source.version())),
                 encrypted.chosen(),
                 change.condition(),
                 request.switches());

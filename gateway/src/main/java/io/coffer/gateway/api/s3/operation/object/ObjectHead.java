@@ -3,6 +3,7 @@ package io.coffer.gateway.api.s3.operation.object;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.tier.VersionRestore;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.header.HttpDate;
@@ -57,6 +58,15 @@ final class ObjectHead {
         if (request.switches().get(Switch.EXTRA_HEADERS) == Choices.ExtraHeaders.SWIFT) {
             response.add("Last-Modified", HttpDate.format(modifiedMillis / MILLIS_PER_SECOND));
         }
+    }
+
+    static void restore(VersionRestore restore, Headers.Builder response) {
+        response.add(
+                "x-amz-restore",
+                restore.isOngoing()
+                        ? "ongoing-request=\"true\""
+                        : "ongoing-request=\"false\", expiry-date="
+                                + quoted(HttpDate.format(restore.expiresMillis() / MILLIS_PER_SECOND)));
     }
 
     static void versionId(Bucket bucket, ObjectVersion version, Headers.Builder response) {

@@ -8,6 +8,7 @@ import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.tier.VersionRestore;
 import io.coffer.common.metadata.upload.ObjectPart;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.request.AccessCheck;
@@ -32,8 +33,10 @@ import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.payload.DataKeys;
+import io.coffer.gateway.store.tier.Restores;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -133,6 +136,11 @@ final class ObjectRead {
         long length = range == null && part == 0 ? found.size() : reply.length();
         Headers.Builder response = new Headers.Builder();
         ObjectHead.write(bucket, found, shown(request, bucket, found.attributes()), overrides, response);
+        Optional<VersionRestore> restore = objects.lookup().restores().of(bucket, found);
+        if (withBytes) {
+            Restores.requireReadable(found, restore);
+        }
+        restore.ifPresent(known -> ObjectHead.restore(known, response));
         ObjectEncryption.write(request, found, response);
         replication.write(bucket, found, response);
         AppendableObjects.write(found, request.switches(), response);

@@ -1,0 +1,152 @@
+package io.coffer.common.metadata.tier;
+
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.codec.Messages;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.ExtentId;
+import io.coffer.common.metadata.BucketGroupCommand;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.identity.CountReply;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.rewrite.Revisit;
+import io.coffer.proto.metadata.CommandMessages;
+import io.coffer.proto.metadata.TierMessages;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The commands of transitions and restores. They change no byte of a version, so no lock hinders them. */
+public sealed interface TierCommand<R extends Reply> extends BucketGroupCommand<R> {
+
+    /** The most keys that one command names. */
+    int MAX_KEYS = 100;
+
+    /** Gives versions another class, queues their keys, and returns their number. A version that is gone or has changed its class is left out. */
+    record SetClasses(PartitionRef partition, List<ClassChange> changes) implements TierCommand<CountReply> {
+
+        public SetClasses {
+            changes = List.copyOf(changes);
+        }
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getSetClassesBuilder()
+                    .setPartition(partition.toMessage())
+                    .addAllChanges(Messages.map(changes, ClassChange::toMessage));
+        }
+
+        public static SetClasses fromMessage(TierMessages.SetClasses m) {
+            return new SetClasses(
+                    PartitionRef.fromMessage(m.getPartition()),
+                    Messages.map(m.getChangesList(), ClassChange::fromMessage));
+        }
+    }
+
+    /** Queues keys whose bytes may not be where their classes want them. */
+    record QueueMoves(BucketId bucket, List<String> keys) implements TierCommand<Reply.Done> {
+
+        public QueueMoves {
+            keys = List.copyOf(keys);
+        }
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getQueueMovesBuilder().setBucket(bucket.value()).addAllKeys(keys);
+        }
+
+        public static QueueMoves fromMessage(TierMessages.QueueMoves m) {
+            return new QueueMoves(new BucketId(m.getBucket()), m.getKeysList());
+        }
+    }
+
+    /** Takes keys off the queue, except those that were queued again since they were listed. */
+    record FinishMoves(List<Revisit> moves) implements TierCommand<Reply.Done> {
+
+        public FinishMoves {
+            moves = List.copyOf(moves);
+        }
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getFinishMovesBuilder().addAllMoves(Messages.map(moves, Revisit::toMessage));
+        }
+
+        public static FinishMoves fromMessage(TierMessages.FinishMoves m) {
+            return new FinishMoves(Messages.map(m.getMovesList(), Revisit::fromMessage));
+        }
+    }
+
+    /**
+     * Orders a restore, and returns the one that the version already had, if any. A complete one gets the new expiry at once, and one in
+     * progress stays as it is. The refusal is NO_SUCH_VERSION.
+     */
+    record BeginRestore(PartitionRef partition, VersionRestore restore) implements TierCommand<RestoresReply> {
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getBeginRestoreBuilder()
+                    .setPartition(partition.toMessage())
+                    .setRestore(restore.toMessage());
+        }
+
+        public static BeginRestore fromMessage(TierMessages.ChangeRestore m) {
+            return new BeginRestore(
+                    PartitionRef.fromMessage(m.getPartition()), VersionRestore.fromMessage(m.getRestore()));
+        }
+    }
+
+    /**
+     * Makes a version readable until the restore's expiry, unless the restore was ordered again for other days.
+     *
+     * @param partition null if the bucket is gone
+     */
+    record FinishRestore(@Nullable PartitionRef partition, VersionRestore restore) implements TierCommand<Reply.Done> {
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            TierMessages.ChangeRestore.Builder m =
+                    envelope.getFinishRestoreBuilder().setRestore(restore.toMessage());
+            if (partition != null) {
+                m.setPartition(partition.toMessage());
+            }
+        }
+
+        public static FinishRestore fromMessage(TierMessages.ChangeRestore m) {
+            return new FinishRestore(
+                    m.hasPartition() ? PartitionRef.fromMessage(m.getPartition()) : null,
+                    VersionRestore.fromMessage(m.getRestore()));
+        }
+    }
+
+    /**
+     * Keeps a local copy of a remote extent at least until a time. The count is 1 if it took the new copy, or if none is given and none is
+     * needed. It is refused with EXTENT_TOO_OLD and NO_SUCH_VOLUME as a commit is.
+     *
+     * @param copy a new extent; null to prolong the copy that exists
+     */
+    record KeepCopy(ExtentId remote, @Nullable ExtentSlice copy, long expiresMillis)
+            implements TierCommand<CountReply> {
+
+        public TierMessages.KeepCopy toMessage() {
+            TierMessages.KeepCopy.Builder m = TierMessages.KeepCopy.newBuilder()
+                    .setRemote(IdCodec.encode(remote))
+                    .setExpiresMillis(expiresMillis);
+            if (copy != null) {
+                m.setCopy(copy.toMessage());
+            }
+            return m.build();
+        }
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.setKeepCopy(toMessage());
+        }
+
+        public static KeepCopy fromMessage(TierMessages.KeepCopy m) {
+            return new KeepCopy(
+                    IdCodec.extent(m.getRemote()),
+                    m.hasCopy() ? ExtentSlice.fromMessage(m.getCopy()) : null,
+                    m.getExpiresMillis());
+        }
+    }
+}

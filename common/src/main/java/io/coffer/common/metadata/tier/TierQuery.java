@@ -1,0 +1,69 @@
+package io.coffer.common.metadata.tier;
+
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.BucketGroupQuery;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.rewrite.ListRevisits;
+import io.coffer.common.metadata.rewrite.RevisitsReply;
+import io.coffer.proto.metadata.QueryMessages;
+import io.coffer.proto.metadata.TierMessages;
+import org.jspecify.annotations.Nullable;
+
+/** The queries of transitions and restores. They need cluster version 6. */
+public sealed interface TierQuery<R extends Reply> extends BucketGroupQuery<R> {
+
+    /** A page of the keys whose bytes may not be where their classes want them. */
+    record ListMoves(ListRevisits page) implements TierQuery<RevisitsReply> {
+
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            envelope.setListMoves(page.toMessage());
+        }
+    }
+
+    /** A page of the restores whose bytes have yet to be fetched or prolonged. */
+    record ListRestores(@Nullable VersionRestore after, int limit) implements TierQuery<RestoresReply> {
+
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            TierMessages.ListRestores.Builder m =
+                    envelope.getListRestoresBuilder().setLimit(limit);
+            if (after != null) {
+                m.setAfter(after.toMessage());
+            }
+        }
+
+        public static ListRestores fromMessage(TierMessages.ListRestores m) {
+            return new ListRestores(m.hasAfter() ? VersionRestore.fromMessage(m.getAfter()) : null, m.getLimit());
+        }
+    }
+
+    /** The restore of a version that is in progress or has not expired; none otherwise. */
+    record GetRestore(BucketId bucket, String key, VersionId version, long nowMillis)
+            implements TierQuery<RestoresReply> {
+
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            envelope.getGetRestoreBuilder()
+                    .setBucket(bucket.value())
+                    .setKey(key)
+                    .setVersion(version.sequence())
+                    .setNowMillis(nowMillis);
+        }
+
+        public static GetRestore fromMessage(TierMessages.GetRestore m) {
+            return new GetRestore(
+                    new BucketId(m.getBucket()), m.getKey(), new VersionId(m.getVersion()), m.getNowMillis());
+        }
+    }
+
+    /** @param tier the id of a class; 0 asks only for the waiting work */
+    record GetTierUsage(long tier) implements TierQuery<TierUsage> {
+
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            envelope.getGetTierUsageBuilder().setTier(tier);
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.coffer.deploy.cli.admin;
+
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code coffer admin tier}. */
+@Command(
+        name = "tier",
+        description = "Storage classes: protection policies and remote tiers to which objects can move.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
+final class StorageClassCommand extends Noun {
+
+    private static final String TIERS = "tiers";
+
+    @Command(
+            name = "add",
+            description = "Define a storage class by a protection policy or by a place at a remote.",
+            mixinStandardHelpOptions = true)
+    int add(
+            @Parameters(paramLabel = "CLASS", description = "Such as COLD or GLACIER.") String name,
+            @Option(
+                            names = "--policy",
+                            paramLabel = "POLICY",
+                            defaultValue = "",
+                            description = "A protection policy or a scheme.")
+                    String policy,
+            @Option(
+                            names = "--at",
+                            paramLabel = "REMOTE/BUCKET[/PREFIX]",
+                            defaultValue = "",
+                            description = "The place of a remote tier.")
+                    String place,
+            @Option(
+                            names = "--remote-class",
+                            paramLabel = "CLASS",
+                            defaultValue = "",
+                            description = "The storage class at the remote.")
+                    String remoteClass,
+            @Option(names = "--archive", description = "Clients must restore an object before they read it.")
+                    boolean archive,
+            @Option(names = "--take-over", description = "Take the place from the cluster that owns it.")
+                    boolean takeOver)
+            throws AdminFailure {
+        if (policy.isEmpty() == place.isEmpty()) {
+            throw misuse("give either --policy or --at");
+        }
+        Map<String, Object> members = given("policy", policy, "place", place, "remoteClass", remoteClass);
+        members.put("archive", archive);
+        members.put("takeOver", takeOver);
+        return send("PUT", members, TIERS, name);
+    }
+
+    @Command(name = "list", description = "List the storage classes.", mixinStandardHelpOptions = true)
+    int list() throws AdminFailure {
+        return list(
+                TIERS,
+                List.of(
+                        "name",
+                        "policy",
+                        "place",
+                        "archive",
+                        "state",
+                        "storedBytes",
+                        "deleting",
+                        "heldObjects",
+                        "problem"));
+    }
+
+    @Command(
+            name = "backlog",
+            description = "Count the moves and restores that are waiting.",
+            mixinStandardHelpOptions = true)
+    int backlog() throws AdminFailure {
+        return get("tier-backlog");
+    }
+
+    @Command(
+            name = "recall",
+            description = "Close a class, and move its objects back to the policies of their buckets.",
+            mixinStandardHelpOptions = true)
+    int recall(@Parameters(paramLabel = "CLASS") String name) throws AdminFailure {
+        return tell("POST", TIERS, name, "recall");
+    }
+
+    @Command(
+            name = "resume",
+            description = "End a recall, and let the class take objects again.",
+            mixinStandardHelpOptions = true)
+    int resume(@Parameters(paramLabel = "CLASS") String name) throws AdminFailure {
+        return tell("POST", TIERS, name, "resume");
+    }
+
+    @Command(
+            name = "take-over",
+            description = "Become the owner of a remote tier again after a restore of the metadata.",
+            mixinStandardHelpOptions = true)
+    int takeOver(@Parameters(paramLabel = "CLASS") String name) throws AdminFailure {
+        return tell("POST", TIERS, name, "take-over");
+    }
+
+    @Command(name = "sweep", description = "Search a remote tier for orphans now.", mixinStandardHelpOptions = true)
+    int sweep(
+            @Parameters(paramLabel = "CLASS") String name,
+            @Option(names = "--delete-held", description = "Delete the held objects too. This cannot be undone.")
+                    boolean deleteHeld)
+            throws AdminFailure {
+        return send("POST", Map.of("deleteHeld", deleteHeld), TIERS, name, "sweep");
+    }
+
+    @Command(
+            name = "remove",
+            description = "Remove a recalled class as soon as it is empty.",
+            mixinStandardHelpOptions = true)
+    int remove(
+            @Parameters(paramLabel = "CLASS") String name,
+            @Option(names = "--force", description = "Delete nothing at the remote, which may be gone.") boolean force)
+            throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            client.ask("DELETE", flag("force", force), TIERS, name);
+        }
+        return 0;
+    }
+}

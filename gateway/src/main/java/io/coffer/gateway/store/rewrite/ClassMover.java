@@ -1,0 +1,194 @@
+package io.coffer.gateway.store.rewrite;
+
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobException;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.Step;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.rewrite.FindRuns;
+import io.coffer.common.metadata.rewrite.FoundRun;
+import io.coffer.common.metadata.rewrite.FoundRuns;
+import io.coffer.common.metadata.rewrite.ListRevisits;
+import io.coffer.common.metadata.rewrite.Revisit;
+import io.coffer.common.metadata.tier.StorageClass;
+import io.coffer.common.metadata.tier.TierCommand;
+import io.coffer.common.metadata.tier.TierQuery;
+import io.coffer.common.time.Ticker;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.StorageClasses;
+import io.coffer.gateway.store.metadata.GatewayShare;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves the bytes of this gateway's share of the queued keys to the places of their storage classes. A key leaves the queue only when all its
+ * runs were found in place or moved, so any gateway can continue. Used by one thread.
+ */
+public final class ClassMover implements Step {
+
+    /** One step takes no further key once it has found this many bytes. */
+    private static final long BYTES_PER_STEP = 256L << 20;
+
+    private static final int REST_AFTER_FAILURE = 4;
+
+    private final Rewrites rewrites;
+    private final MetadataService metadata;
+    private final GroupRounds rounds;
+
+    /** A key, and the position of the walk through its runs. */
+    private record Walk(Revisit move, ByteBuffer position) {}
+
+    ClassMover(Rewrites rewrites, GatewayShare.Source share) {
+        this.rewrites = rewrites;
+        this.metadata = rewrites.metadata;
+        this.rounds = new GroupRounds(rewrites, share, (group, isMine) -> list(group, null, isMine));
+    }
+
+    Job job() {
+        Pace pace = new Pace(metadata::routedCalls, Ticker.SYSTEM);
+        // Most of a step is spent waiting for the remote, so it rests less than a conversion does.
+        return rounds.job(JobKind.TIER_MOVES)
+                .resting(() -> rounds.hasFailed() ? REST_AFTER_FAILURE : Math.min(1, pace.restFactor()));
+    }
+
+    @Override
+    public Progress run() throws Exception {
+        return rounds.run();
+    }
+
+    private void list(GroupId group, @Nullable Revisit after, LongPredicate isMine)
+            throws RefusedException, RequestException {
+        List<Revisit> page = metadata.query(
+                        group, new TierQuery.ListMoves(new ListRevisits(after, TierCommand.MAX_KEYS)))
+                .revisits();
+        Deque<Walk> walks = page.stream()
+                .filter(move -> isMine.test(move.key().hashCode()))
+                .map(move -> new Walk(move, ByteBuffer.allocate(0)))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        work(group, walks, () -> {
+            if (page.size() == TierCommand.MAX_KEYS) {
+                list(group, page.getLast(), isMine);
+            }
+        });
+    }
+
+    /** Advances the first keys, and leaves the rest to later steps. */
+    private void work(GroupId group, Deque<Walk> walks, Job.Pass afterwards) {
+        if (!walks.isEmpty()) {
+            BucketId bucket = walks.getFirst().move().bucket();
+            try {
+                advance(group, bucket, walks);
+            } catch (RefusedException | RequestException e) {
+                walks.removeIf(walk -> walk.move().bucket().equals(bucket));
+                rounds.fail(String.valueOf(e.getMessage()));
+            }
+        }
+        rounds.then(walks.isEmpty() ? afterwards : () -> work(group, walks, afterwards));
+    }
+
+    private void advance(GroupId group, BucketId id, Deque<Walk> walks) throws RefusedException, RequestException {
+        Bucket bucket = rewrites.buckets.find(id).orElse(null);
+        if (bucket == null || bucket.state() != Bucket.State.ACTIVE) {
+            List<Revisit> moves = walks.stream()
+                    .map(Walk::move)
+                    .filter(move -> move.bucket().equals(id))
+                    .toList();
+            walks.removeIf(walk -> walk.move().bucket().equals(id));
+            // A deletion that has not ended may be cancelled.
+            finish(group, bucket == null ? moves : List.of());
+            return;
+        }
+        rewrites.buckets.settle(bucket);
+        Partition partition =
+                MetadataService.partitionOf(bucket, walks.getFirst().move().key());
+        List<Walk> advanced = new ArrayList<>();
+        List<FoundRun> runs = new ArrayList<>();
+        long bytes = 0;
+        while (!walks.isEmpty()
+                && bytes < BYTES_PER_STEP
+                && isIn(bucket, partition, walks.getFirst().move())) {
+            Walk walk = walks.removeFirst();
+            FoundRuns found = metadata.query(
+                    partition.group(),
+                    new FindRuns(
+                            MetadataService.ref(bucket, partition),
+                            walk.move().key(),
+                            walk.position(),
+                            Long.MAX_VALUE,
+                            false,
+                            Query.MAX_PAGE));
+            runs.addAll(found.runs());
+            bytes += found.runs().stream()
+                    .mapToLong(run -> run.stored().length())
+                    .sum();
+            advanced.add(new Walk(walk.move(), found.next()));
+        }
+        Set<String> failed = place(bucket, partition, runs);
+        List<Revisit> done = new ArrayList<>();
+        for (Walk walk : advanced.reversed()) {
+            if (failed.contains(walk.move().key())) {
+                continue;
+            }
+            if (walk.position().hasRemaining()) {
+                walks.addFirst(walk);
+            } else {
+                done.add(walk.move());
+            }
+        }
+        finish(group, done);
+    }
+
+    private static boolean isIn(Bucket bucket, Partition partition, Revisit move) {
+        return move.bucket().equals(bucket.id())
+                && MetadataService.partitionOf(bucket, move.key()).equals(partition);
+    }
+
+    /** Returns the keys that stay queued. */
+    private Set<String> place(Bucket bucket, Partition partition, List<FoundRun> found)
+            throws RefusedException, RequestException {
+        Set<String> failed = new HashSet<>();
+        for (Map.Entry<Optional<StorageClass>, List<FoundRun>> runs :
+                rewrites.byClass(bucket, found).entrySet()) {
+            String problem;
+            try {
+                RunRewriter.Result result = rewrites.place(bucket, partition, runs.getKey(), runs.getValue());
+                rewrites.movedBytes.add(result.bytes());
+                failed.addAll(result.failed());
+                problem = result.problem();
+            } catch (JobException e) {
+                runs.getValue().forEach(run -> failed.add(run.key()));
+                problem = String.valueOf(e.getMessage());
+            }
+            if (!problem.isEmpty()) {
+                rounds.fail("bucket %s, class %s: %s"
+                        .formatted(
+                                bucket.qualifiedName(),
+                                runs.getKey().map(StorageClass::name).orElse(StorageClasses.STANDARD),
+                                problem));
+            }
+        }
+        return failed;
+    }
+
+    private void finish(GroupId group, List<Revisit> moves) throws RefusedException, RequestException {
+        if (!moves.isEmpty()) {
+            metadata.submit(group, new TierCommand.FinishMoves(moves));
+        }
+    }
+}

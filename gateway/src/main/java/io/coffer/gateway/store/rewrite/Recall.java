@@ -1,0 +1,106 @@
+package io.coffer.gateway.store.rewrite;
+
+import io.coffer.common.job.JobException;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply.Entry;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.VersionsPage;
+import io.coffer.common.metadata.rewrite.FoundRun;
+import io.coffer.common.metadata.tier.ClassChange;
+import io.coffer.common.metadata.tier.ClassMark;
+import io.coffer.common.metadata.tier.StorageClass;
+import io.coffer.common.metadata.tier.TierCommand;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+
+/** One pass that gives the versions of a class the class STANDARD, and queues all keys that have bytes in its place. Used by one thread. */
+final class Recall implements TierUpkeep.Task {
+
+    private final Rewrites rewrites;
+    private final StorageClass recalled;
+    private final ClusterWalk versions;
+    private final ClusterWalk runs;
+
+    Recall(Rewrites rewrites, StorageClass recalled) {
+        this.rewrites = rewrites;
+        this.recalled = recalled;
+        this.versions = new ClusterWalk(rewrites, Versions::new);
+        this.runs = ClusterWalk.ofRuns(rewrites, this::queue);
+    }
+
+    @Override
+    public boolean step() throws JobException, RefusedException, RequestException {
+        if (versions.step() || runs.step()) {
+            return true;
+        }
+        rewrites.tiers.change(recalled, state -> state.recalledAt(rewrites.clock.millis()));
+        return false;
+    }
+
+    /** Finds the parts of uploads, and the versions that got their bytes from a backup of the metadata. */
+    private void queue(Bucket bucket, Partition partition, List<FoundRun> found)
+            throws RefusedException, RequestException {
+        List<String> keys = found.stream()
+                .filter(run -> run.storageClass() == recalled.id().value()
+                        || (run.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)
+                                && slice.volume().equals(recalled.id())))
+                .map(FoundRun::key)
+                .distinct()
+                .toList();
+        for (List<String> some : batches(keys)) {
+            rewrites.metadata.submit(partition.group(), new TierCommand.QueueMoves(bucket.id(), some));
+        }
+    }
+
+    private static <T> List<List<T>> batches(List<T> all) {
+        return all.stream().gather(Gatherers.windowFixed(TierCommand.MAX_KEYS)).toList();
+    }
+
+    private final class Versions implements ClusterWalk.Visit {
+
+        private @Nullable ObjectVersion last;
+
+        @Override
+        public boolean page(Bucket bucket, Partition partition) throws RefusedException, RequestException {
+            PartitionRef ref = MetadataService.ref(bucket, partition);
+            VersionsPage page = rewrites.metadata.query(
+                    partition.group(),
+                    new ObjectQuery.ListVersions(
+                            ref,
+                            "",
+                            "",
+                            last == null ? "" : last.key(),
+                            last == null ? null : new VersionSelector.Exact(last.version()),
+                            Query.MAX_PAGE,
+                            true,
+                            null));
+            List<ClassChange> changes = new ArrayList<>();
+            ObjectVersion seen = last;
+            for (Entry<ObjectVersion> entry : page.entries()) {
+                if (entry instanceof Entry.Item<ObjectVersion>(ObjectVersion version)) {
+                    seen = version;
+                    if (ClassMark.of(version.attributes()).id() == recalled.id().value()) {
+                        changes.add(ClassChange.of(version, null));
+                    }
+                }
+            }
+            for (List<ClassChange> some : batches(changes)) {
+                rewrites.metadata.submit(partition.group(), new TierCommand.SetClasses(ref, some));
+            }
+            last = seen;
+            return page.truncated();
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package io.coffer.gateway.store.rewrite;
+
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.io.BufferPool;
+import io.coffer.common.job.JobException;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.rewrite.FoundRun;
+import io.coffer.common.metadata.tier.StorageClass;
+import io.coffer.common.metadata.tier.TierCommand;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.remote.RemoteException;
+import io.coffer.gateway.store.tier.OwnedTier;
+import io.coffer.gateway.store.tier.TierObject;
+import io.coffer.gateway.store.tier.TierState;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings back the versions that moved to a remote tier after the backup from which the metadata were restored. Their runs name extents that were
+ * deleted since, and the tier has the same bytes under the same origin. Used by one thread.
+ */
+final class Rescue implements TierUpkeep.Task {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Rescue.class);
+
+    /** The remote objects that one walk looks for, which bounds the memory. */
+    private static final int OBJECTS_PER_WALK = 200_000;
+
+    private final Rewrites rewrites;
+    private final StorageClass tier;
+    private final TierState.Claim claim;
+
+    /** The objects that the metadata do not name, by their origin. */
+    private final Map<Long, List<TierObject>> unnamed = new HashMap<>();
+
+    private String position = "";
+    private @Nullable ClusterWalk walk;
+
+    Rescue(Rewrites rewrites, StorageClass tier, TierState.Claim claim) {
+        this.rewrites = rewrites;
+        this.tier = tier;
+        this.claim = claim;
+    }
+
+    @Override
+    public boolean step() throws JobException, RefusedException, RemoteException, RequestException {
+        if (walk == null) {
+            OwnedTier.Page page = rewrites.tiers.own(tier).list(position);
+            for (TierObject object : OrphanSweep.unnamed(rewrites, page.objects())) {
+                unnamed.computeIfAbsent(object.extent().low(), _ -> new ArrayList<>(1))
+                        .add(object);
+            }
+            position = page.next();
+            if (position.isEmpty() || unnamed.size() >= OBJECTS_PER_WALK) {
+                walk = ClusterWalk.ofRuns(rewrites, this::examine);
+            }
+        } else if (!walk.step()) {
+            if (position.isEmpty()) {
+                TierState.Claim done = new TierState.Claim(claim.token(), claim.heldBeforeMillis(), false);
+                rewrites.tiers.change(tier, state -> state.claim().equals(claim) ? state.with(done) : state);
+                return false;
+            }
+            unnamed.clear();
+            walk = null;
+        }
+        return true;
+    }
+
+    private void examine(Bucket bucket, Partition partition, List<FoundRun> runs)
+            throws JobException, RefusedException, RequestException {
+        for (FoundRun run : runs) {
+            if (!(run.stored() instanceof DataRun.ExtentRun(ExtentSlice slice))) {
+                continue;
+            }
+            ExtentSlice same = sameBytes(run, slice);
+            if (same != null && !isReadable(slice)) {
+                rewrites.buckets.settle(bucket);
+                RunRewriter.Result result =
+                        rewrites.rewriter.rescue(rewrites.target(bucket, partition, List.of()), run, same);
+                if (!result.failed().isEmpty() && isDamaged(same)) {
+                    LOG.error("bucket {}: {}", bucket.qualifiedName(), result.problem());
+                    continue;
+                }
+                if (!result.failed().isEmpty()) {
+                    throw new JobException("bucket " + bucket.qualifiedName() + ": " + result.problem());
+                }
+                rewrites.metadata.submit(
+                        partition.group(), new TierCommand.QueueMoves(bucket.id(), List.of(run.key())));
+                LOG.info(
+                        "{} lost bytes of {}/{} were found in the tier {}",
+                        slice.extentLength(),
+                        bucket.qualifiedName(),
+                        run.key(),
+                        tier.name());
+            }
+        }
+    }
+
+    /** The backup names the object already if it had been made for another run of the same extent. */
+    private @Nullable ExtentSlice sameBytes(FoundRun run, ExtentSlice slice) {
+        ExtentSlice successor = run.successor();
+        if (successor != null && successor.volume().equals(tier.id())) {
+            return successor;
+        }
+        long length = slice.extentLength();
+        return unnamed.getOrDefault(slice.origin(), List.of()).stream()
+                .filter(object -> object.length() == length)
+                .findFirst()
+                .map(object -> new ExtentSlice(object.extent(), tier.id(), slice.owner(), length, 0, length))
+                .orElse(null);
+    }
+
+    /** Another attempt cannot help then, and the other versions must not wait for it. */
+    private boolean isDamaged(ExtentSlice remote) throws RequestException {
+        ByteBuffer piece = ByteBuffer.allocate(BufferPool.DEFAULT_DATA_BYTES);
+        try {
+            for (long at = 0; at < remote.extentLength(); at += piece.capacity()) {
+                rewrites.copier.read(remote, at, piece.clear().limit((int)
+                        Math.min(piece.capacity(), remote.extentLength() - at)));
+            }
+            return false;
+        } catch (ChunkException e) {
+            return e.error() == ChunkError.CORRUPT || e.error() == ChunkError.NOT_FOUND;
+        }
+    }
+
+    private boolean isReadable(ExtentSlice slice) throws RequestException {
+        try {
+            rewrites.copier.read(slice, 0, ByteBuffer.allocate(1));
+            return true;
+        } catch (ChunkException e) {
+            return false;
+        }
+    }
+}

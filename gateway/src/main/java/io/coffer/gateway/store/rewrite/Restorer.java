@@ -1,0 +1,131 @@
+package io.coffer.gateway.store.rewrite;
+
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobException;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.Step;
+import io.coffer.common.lifecycle.LifecycleDay;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.rewrite.FindRuns;
+import io.coffer.common.metadata.rewrite.FoundRun;
+import io.coffer.common.metadata.rewrite.FoundRuns;
+import io.coffer.common.metadata.tier.TierCommand;
+import io.coffer.common.metadata.tier.TierQuery;
+import io.coffer.common.metadata.tier.VersionRestore;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.GatewayShare;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** Fetches local copies for this gateway's share of the restores in progress. Each copy is stored by itself, so any gateway can continue. Used by one thread. */
+public final class Restorer implements Step {
+
+    private static final int RESTORES_PER_PAGE = 16;
+
+    private final Rewrites rewrites;
+    private final MetadataService metadata;
+    private final GroupRounds rounds;
+
+    Restorer(Rewrites rewrites, GatewayShare.Source share) {
+        this.rewrites = rewrites;
+        this.metadata = rewrites.metadata;
+        this.rounds = new GroupRounds(rewrites, share, (group, isMine) -> list(group, null, isMine));
+    }
+
+    Job job() {
+        return rounds.job(JobKind.TIER_RESTORES).resting(() -> rounds.hasFailed() ? 1 : 0);
+    }
+
+    @Override
+    public Progress run() throws Exception {
+        return rounds.run();
+    }
+
+    private void list(GroupId group, @Nullable VersionRestore after, LongPredicate isMine)
+            throws RefusedException, RequestException {
+        List<VersionRestore> page = metadata.query(group, new TierQuery.ListRestores(after, RESTORES_PER_PAGE))
+                .restores();
+        for (VersionRestore restore : page) {
+            if (isMine.test(restore.key().hashCode())) {
+                rounds.then(() -> advance(group, restore, ByteBuffer.allocate(0)));
+            }
+        }
+        if (page.size() == RESTORES_PER_PAGE) {
+            rounds.then(() -> list(group, page.getLast(), isMine));
+        }
+    }
+
+    private void advance(GroupId group, VersionRestore restore, ByteBuffer position)
+            throws JobException, RefusedException, RequestException {
+        Bucket bucket = rewrites.buckets.find(restore.bucket()).orElse(null);
+        if (bucket == null) {
+            metadata.submit(group, new TierCommand.FinishRestore(null, restore));
+        }
+        if (bucket == null || bucket.state() != Bucket.State.ACTIVE) {
+            return;
+        }
+        RunRewriter.Target target =
+                rewrites.target(bucket, MetadataService.partitionOf(bucket, restore.key()), List.of());
+        FoundRuns found = metadata.query(
+                group, new FindRuns(target.ref(), restore.key(), position, Long.MAX_VALUE, false, Query.MAX_PAGE));
+        for (FoundRun run : found.runs()) {
+            if (run.version() == restore.version().sequence()
+                    && run.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)
+                    && slice.volume().isTier()) {
+                try {
+                    fetch(group, target.layout(), slice, expiry(restore));
+                } catch (ChunkException e) {
+                    throw new JobException("%s/%s could not be restored: %s"
+                            .formatted(bucket.qualifiedName(), restore.key(), e.getMessage()));
+                }
+            }
+        }
+        if (found.next().hasRemaining()) {
+            rounds.then(() -> advance(group, restore, found.next()));
+        } else {
+            metadata.submit(group, new TierCommand.FinishRestore(target.ref(), restore.until(expiry(restore))));
+        }
+    }
+
+    /** The copies of a restore that has passed midnight expire before it does. Their bytes are then read from the tier. */
+    private long expiry(VersionRestore restore) {
+        return LifecycleDay.REAL.after(metadata.idClock().millis(), restore.days());
+    }
+
+    private void fetch(GroupId group, PolicyLayout layout, ExtentSlice remote, long expiresMillis)
+            throws ChunkException, JobException, RefusedException, RequestException {
+        if (metadata.submit(group, new TierCommand.KeepCopy(remote.extent(), null, expiresMillis))
+                        .count()
+                > 0) {
+            return;
+        }
+        long length = remote.extentLength();
+        VolumeKind kind = layout.policy().kindFor(length);
+        Volume volume = rewrites.copier
+                .choose(kind, layout::hasRoom)
+                .orElseThrow(() -> new JobException("no volume of " + kind + " has all its members and free space"));
+        // With an unrelated id, a restore of the metadata does not take the copy for the place to which the bytes have
+        // moved.
+        ExtentSlice copy = new ExtentSlice(rewrites.copier.newId(), volume.id(), group, length, 0, length);
+        if (rewrites.copier.copy(
+                remote,
+                volume,
+                copy.extent(),
+                () -> metadata.submit(group, new TierCommand.KeepCopy(remote.extent(), copy, expiresMillis))
+                                .count()
+                        > 0)) {
+            rewrites.restoredBytes.add(length);
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.coffer.gateway.store.tier;
+
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.Sites;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.tier.ClassMark;
+import io.coffer.common.metadata.tier.StorageClass;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.StorageClasses;
+import io.coffer.gateway.store.metadata.ClusterMapCache;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The storage classes that operators have defined. Thread-safe. */
+public final class ClassCatalog {
+
+    /** Other gateways give new objects a changed class after this time. */
+    private static final Duration CACHED_FOR = Duration.ofSeconds(2);
+
+    private final ClusterMapCache maps;
+    private final NamedValue<List<StorageClass>, RequestException> stored;
+    private volatile @Nullable Cached cached;
+
+    private record Cached(List<StorageClass> all, long readNanos) {}
+
+    ClassCatalog(MetadataService metadata, ClusterMapCache maps) {
+        this.maps = maps;
+        this.stored = StorageClass.stored(metadata);
+    }
+
+    /** All classes as they are stored now. */
+    public List<StorageClass> all() throws RequestException {
+        List<StorageClass> all = stored.read().value();
+        cached = new Cached(all, System.nanoTime());
+        return all;
+    }
+
+    /** The place of a tier never changes, so a cached definition of any age will do. */
+    Optional<StorageClass> withId(VolumeId id) throws RequestException {
+        Cached known = cached;
+        Optional<StorageClass> found = known == null ? Optional.empty() : withId(known.all(), id.value());
+        return found.isPresent() ? found : withId(all(), id.value());
+    }
+
+    private static Optional<StorageClass> withId(List<StorageClass> classes, long id) {
+        return classes.stream().filter(one -> one.id().value() == id).findFirst();
+    }
+
+    /** The class in which a bucket keeps the bytes of a version with this class id; empty for the bucket's own policy. */
+    public Optional<StorageClass> placeOf(Bucket bucket, List<StorageClass> classes, long id) throws RequestException {
+        Optional<StorageClass> found = withId(classes, id).filter(StorageClass::isActive);
+        return found.isPresent() && staysInSites(bucket, found.get()) ? found : Optional.empty();
+    }
+
+    /** Marks the attributes of a new version with the class that they name. The error is InvalidStorageClass. */
+    public ObjectAttributes assign(Bucket bucket, ObjectAttributes attributes) throws RequestException {
+        String name = ClassMark.nameIn(attributes);
+        if (name.isEmpty() && ClassMark.of(attributes).id() == 0) {
+            return attributes;
+        }
+        Optional<StorageClass> found = name.isEmpty() ? Optional.empty() : active(name);
+        if (name.isEmpty()
+                || (StorageClasses.isLabel(name) && (found.isEmpty() || !staysInSites(bucket, found.get())))) {
+            return ClassMark.NONE.onto(attributes, name);
+        }
+        return require(bucket, name).mark().onto(attributes, name);
+    }
+
+    /** The class with this name, if it takes objects. */
+    public Optional<StorageClass> active(String name) throws RequestException {
+        Cached known = cached;
+        boolean isFresh = known != null && System.nanoTime() - known.readNanos() < CACHED_FOR.toNanos();
+        Predicate<StorageClass> isSought = one -> one.isActive() && one.name().equals(name);
+        boolean isKnown = known != null
+                && isFresh
+                && (StorageClasses.isLabel(name) || known.all().stream().anyMatch(isSought));
+        return (known != null && isKnown ? known.all() : all())
+                .stream().filter(isSought).findFirst();
+    }
+
+    /** A class that takes the objects of a bucket. The error is InvalidStorageClass. */
+    public StorageClass require(Bucket bucket, String name) throws RequestException {
+        StorageClass found = active(name).orElseThrow(() -> StorageClasses.invalid(name));
+        if (!staysInSites(bucket, found)) {
+            throw StorageClasses.invalid(
+                    name, "it would store data outside the sites of the bucket's protection policy");
+        }
+        return found;
+    }
+
+    private boolean staysInSites(Bucket bucket, StorageClass wanted) throws RequestException {
+        Sites sites = sitesOf(bucket.policy());
+        return sites.isAny() || sites.include(sitesOf(wanted.policy()));
+    }
+
+    private Sites sitesOf(String policy) throws RequestException {
+        if (policy.isEmpty()) {
+            return Sites.ANY;
+        }
+        Optional<ProtectionPolicy> known = maps.get().policy(policy);
+        return (known.isPresent() ? known : maps.refresh().policy(policy))
+                .map(ProtectionPolicy::sites)
+                .orElse(Sites.ANY);
+    }
+
+    void update(NamedValue.Change<List<StorageClass>, RuntimeException, RequestException> change)
+            throws RefusedException, RequestException {
+        cached = new Cached(stored.update(change).value(), System.nanoTime());
+    }
+}

@@ -1,0 +1,132 @@
+package io.coffer.gateway.store.tier;
+
+import io.coffer.common.checksum.Checksummer;
+import io.coffer.common.checksum.Md5;
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.concurrent.Parallel;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.extent.ExtentCopier;
+import io.coffer.gateway.store.remote.RemoteException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A remote tier whose owner was checked a moment ago, so that it may be changed. Thread-safe; blocks. */
+public final class OwnedTier {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OwnedTier.class);
+
+    private static final int DELETIONS_AT_A_TIME = 8;
+
+    private final VolumeId id;
+    private final String remoteClass;
+    private final TierBucket bucket;
+    private final TierCounts counts;
+
+    /**
+     * A page of the tier's extents.
+     *
+     * @param next the position of the next page; empty after the last
+     */
+    public record Page(List<TierObject> objects, String next) {}
+
+    OwnedTier(VolumeId id, String remoteClass, TierBucket bucket, TierCounts counts) {
+        this.id = id;
+        this.remoteClass = remoteClass;
+        this.bucket = bucket;
+        this.counts = counts;
+    }
+
+    public VolumeId id() {
+        return id;
+    }
+
+    /**
+     * Stores an extent, and returns whether the commit took it. The remote has verified the digest of the bytes by then, and has given their
+     * end back. An object that certainly does not count is deleted.
+     *
+     * @param notes let people trace the object
+     * @throws ChunkException if the source cannot be read
+     */
+    public boolean store(
+            TierObject object, TierObject.Source source, Map<String, String> notes, ExtentCopier.Commit commit)
+            throws ChunkException, RemoteException, RefusedException, RequestException {
+        String md5 = digest(object, source);
+        boolean mayCount = false;
+        try {
+            bucket.put(
+                    object.name(),
+                    new TierBucket.Content(object.size(), md5, () -> object.encode(source), remoteClass, notes));
+            counts.written.add(object.length());
+            object.read(bucket, object.length() - 1, 1);
+            mayCount = true;
+            mayCount = commit.run();
+            return mayCount;
+        } catch (RefusedException e) {
+            mayCount = ExtentCopier.mayHaveTaken(e);
+            throw e;
+        } finally {
+            if (!mayCount) {
+                discard(object);
+            }
+        }
+    }
+
+    private static String digest(TierObject object, TierObject.Source source) throws ChunkException {
+        Checksummer md5 = Md5.newChecksummer();
+        byte[] piece = new byte[TierObject.BLOCK];
+        try (InputStream bytes = object.encode(source)) {
+            for (int count = bytes.read(piece); count >= 0; count = bytes.read(piece)) {
+                md5.update(ByteBuffer.wrap(piece, 0, count));
+            }
+        } catch (IOException e) {
+            throw e instanceof ChunkException chunk
+                    ? chunk
+                    : new ChunkException(ChunkError.UNAVAILABLE, String.valueOf(e.getMessage()), e);
+        }
+        return Base64.getEncoder().encodeToString(md5.digest());
+    }
+
+    private void discard(TierObject object) {
+        try {
+            bucket.delete(object.name());
+        } catch (RemoteException | RequestException e) {
+            LOG.debug("the remote object {} is left to the search for orphans: {}", object.name(), e.getMessage());
+        }
+    }
+
+    /** After a failure, some of the objects may be gone. */
+    public void delete(List<TierObject> objects) throws RemoteException {
+        if (!objects.isEmpty()) {
+            Parallel.forEach("tier deletion", DELETIONS_AT_A_TIME, objects, object -> {
+                try {
+                    bucket.delete(object.name());
+                } catch (RequestException e) {
+                    throw new RemoteException(String.valueOf(e.getMessage()));
+                }
+                counts.deleted.add(object.length());
+            });
+        }
+    }
+
+    /** @param after empty for the first page */
+    public Page list(String after) throws RemoteException, RequestException {
+        List<TierBucket.Listed> listed = bucket.list(after);
+        return new Page(
+                listed.stream().flatMap(one -> TierObject.parse(one).stream()).toList(),
+                listed.isEmpty() ? "" : listed.getLast().name());
+    }
+
+    /** Lets another cluster use the place. */
+    public void giveUp() throws RemoteException, RequestException {
+        bucket.delete(TierOwner.NAME);
+    }
+}

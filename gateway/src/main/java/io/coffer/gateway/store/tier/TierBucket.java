@@ -1,0 +1,39 @@
+package io.coffer.gateway.store.tier;
+
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.remote.RemoteException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** The objects below the prefix of a remote tier. Names are given without that prefix. Thread-safe; blocks. */
+public interface TierBucket {
+
+    /** An object in a listing. */
+    record Listed(String name, long size) {}
+
+    /**
+     * Bytes to store. The remote refuses them unless they have the digest.
+     *
+     * @param body is asked for a new stream for each attempt
+     * @param remoteClass empty for the remote's default
+     * @param notes become user metadata
+     */
+    record Content(
+            long length, String md5Base64, Supplier<InputStream> body, String remoteClass, Map<String, String> notes) {}
+
+    void put(String name, Content content) throws RemoteException, RequestException;
+
+    /** Up to {@code length} bytes. A missing object has the status 404. */
+    byte[] get(String name, long offset, int length) throws RemoteException, RequestException;
+
+    /** Succeeds for a missing object too. */
+    void delete(String name) throws RemoteException, RequestException;
+
+    /** Some of the objects that follow a name, in their order; none at the end. */
+    List<Listed> list(String after) throws RemoteException, RequestException;
+
+    /** Whether the bucket is known to keep deleted objects. */
+    boolean keepsVersions() throws RemoteException, RequestException;
+}

@@ -1,0 +1,96 @@
+package io.coffer.gateway.store.tier;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.gateway.store.remote.RemoteException;
+import io.coffer.metaserver.state.content.Content;
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+
+/** A remote tier in memory, whose calls can fail before or after they take effect. */
+public final class MemoryTierBucket implements TierBucket {
+
+    private static final int PAGE = 5;
+
+    public final ConcurrentSkipListMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
+    public final Map<String, Map<String, String>> notes = new ConcurrentHashMap<>();
+    public final AtomicInteger reads = new AtomicInteger();
+
+    /** Is asked before and after each call. */
+    public volatile BooleanSupplier fails = () -> false;
+
+    public volatile Runnable afterPut = () -> {};
+
+    private void mayFail() throws RemoteException {
+        if (fails.getAsBoolean()) {
+            throw new RemoteException("the line was cut");
+        }
+    }
+
+    /** The names of all objects but that of the owner. */
+    public List<String> extents() {
+        return objects.keySet().stream()
+                .filter(name -> !name.equals(TierOwner.NAME))
+                .toList();
+    }
+
+    @Override
+    public void put(String name, Content content) throws RemoteException {
+        mayFail();
+        try (InputStream body = content.body().get()) {
+            byte[] bytes = body.readAllBytes();
+            assertThat(bytes).hasSize((int) content.length());
+            assertThat(Base64.getEncoder()
+                            .encodeToString(MessageDigest.getInstance("MD5").digest(bytes)))
+                    .isEqualTo(content.md5Base64());
+            objects.put(name, bytes);
+            notes.put(name, content.notes());
+        } catch (IOException | GeneralSecurityException e) {
+            throw new RemoteException(e.toString());
+        }
+        afterPut.run();
+        mayFail();
+    }
+
+    @Override
+    public byte[] get(String name, long offset, int length) throws RemoteException {
+        mayFail();
+        reads.incrementAndGet();
+        byte[] bytes = objects.get(name);
+        if (bytes == null) {
+            throw new RemoteException(404, "NoSuchKey", "");
+        }
+        return Arrays.copyOfRange(bytes, (int) offset, (int) Math.min(bytes.length, offset + length));
+    }
+
+    @Override
+    public void delete(String name) throws RemoteException {
+        mayFail();
+        objects.remove(name);
+        mayFail();
+    }
+
+    @Override
+    public List<Listed> list(String after) throws RemoteException {
+        mayFail();
+        return objects.tailMap(after, false).entrySet().stream()
+                .limit(PAGE)
+                .map(one -> new Listed(one.getKey(), one.getValue().length))
+                .toList();
+    }
+
+    @Override
+    public boolean keepsVersions() {
+        return false;
+    }
+}

@@ -1,0 +1,230 @@
+package io.coffer.metaserver.state.object;
+
+import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.common.metadata.identity.CountReply;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.rewrite.ListRevisits;
+import io.coffer.common.metadata.rewrite.RevisitsReply;
+import io.coffer.common.metadata.tier.ClassChange;
+import io.coffer.common.metadata.tier.ClassMark;
+import io.coffer.common.metadata.tier.RestoresReply;
+import io.coffer.common.metadata.tier.TierCommand;
+import io.coffer.common.metadata.tier.TierQuery;
+import io.coffer.common.metadata.tier.TierUsage;
+import io.coffer.common.metadata.tier.VersionRestore;
+import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.bucket.PartitionScope;
+import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.MoveQueue;
+import io.coffer.metaserver.state.content.ReclaimQueue;
+import io.coffer.metaserver.state.content.ReleaseTask;
+import io.coffer.metaserver.state.content.RestoredCopies;
+import io.coffer.metaserver.state.content.StoredExtent;
+import io.coffer.metaserver.state.content.TierRows;
+import io.coffer.metaserver.state.content.VolumeFences;
+import io.coffer.metaserver.store.Keys;
+import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Rows;
+import io.coffer.metaserver.store.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Applies the {@link TierCommand}s, and answers the {@link TierQuery}s. */
+public final class TierRules {
+
+    private TierRules() {}
+
+    public static Reply apply(Transaction tx, Stamp stamp, TierCommand<?> command) throws RefusedException {
+        switch (command) {
+            case TierCommand.SetClasses c -> {
+                return setClasses(PartitionScope.enter(tx, stamp, c.partition()), bounded(c.changes()));
+            }
+            case TierCommand.BeginRestore c -> {
+                return begin(
+                        PartitionScope.enter(
+                                tx, stamp, c.partition(), c.restore().key()),
+                        c.restore());
+            }
+            case TierCommand.KeepCopy c -> {
+                return new CountReply(keep(tx, stamp, c) ? 1 : 0);
+            }
+            case TierCommand.FinishRestore c -> finish(tx, stamp, c);
+            case TierCommand.QueueMoves c ->
+                bounded(c.keys()).forEach(key -> MoveQueue.add(tx, stamp, c.bucket(), key));
+            case TierCommand.FinishMoves c -> bounded(c.moves()).forEach(move -> MoveQueue.finish(tx, move));
+        }
+        return Reply.DONE;
+    }
+
+    public static Reply answer(Reader reader, TierQuery<?> query) {
+        return switch (query) {
+            case TierQuery.ListMoves(ListRevisits page) ->
+                new RevisitsReply(MoveQueue.list(reader, page.after(), Math.min(page.limit(), Query.MAX_PAGE)));
+            case TierQuery.ListRestores q -> pending(reader, q);
+            case TierQuery.GetRestore q ->
+                new RestoresReply(restoreOf(reader, q).stream().toList());
+            case TierQuery.GetTierUsage(long tier) ->
+                TierRows.usage(reader, 0).plus(tier == 0 ? TierUsage.NONE : TierRows.usage(reader, tier));
+        };
+    }
+
+    private static <T> List<T> bounded(List<T> items) throws RefusedException {
+        if (items.size() > TierCommand.MAX_KEYS) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, items.size() + " keys");
+        }
+        return items;
+    }
+
+    private static Reply setClasses(PartitionScope scope, List<ClassChange> changes) throws RefusedException {
+        int count = 0;
+        for (ClassChange change : changes) {
+            scope.checkKey(change.key());
+            KeyVersions versions = new KeyVersions(scope, change.key(), ObjectChange.Cause.BY_LIFECYCLE);
+            StoredVersion version = find(versions, change.version());
+            if (version != null && ClassMark.of(version.attributes()).id() == change.from()) {
+                versions.replace(
+                        version,
+                        version.withAttributes(change.to().onto(version.attributes(), change.name())),
+                        ObjectChange.Kind.CLASS_SET);
+                MoveQueue.add(scope.tx(), scope.stamp(), scope.bucket(), change.key());
+                count++;
+            }
+        }
+        return new CountReply(count);
+    }
+
+    private static @Nullable StoredVersion find(KeyVersions versions, VersionId id) {
+        StoredVersion version = versions.find(new VersionSelector.Exact(id));
+        return version == null || version.deleteMarker() ? null : version;
+    }
+
+    private static Reply begin(PartitionScope scope, VersionRestore wish) throws RefusedException {
+        if (!wish.bucket().equals(scope.bucket()) || wish.days() < 1 || wish.expiresMillis() < 1) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a restore of this bucket");
+        }
+        Transaction tx = scope.tx();
+        KeyVersions versions = new KeyVersions(scope, wish.key());
+        StoredVersion version = find(versions, wish.version());
+        if (version == null) {
+            throw new RefusedException(Refusal.NO_SUCH_VERSION);
+        }
+        Optional<VersionRestore> before = restoreOf(tx, scope.stamp(), wish);
+        if (before.isEmpty()) {
+            versions.replace(version, version, ObjectChange.Kind.RESTORE_BEGUN);
+        } else if (before.get().isOngoing()) {
+            return new RestoresReply(List.of(before.get()));
+        } else {
+            markRestored(tx, scope.stamp(), wish);
+        }
+        byte[] row = TierRows.pending(wish.bucket(), wish.version().sequence());
+        if (tx.get(TierRows.RESTORES, row) == null) {
+            TierRows.count(tx, 0, new TierUsage(0, 0, 0, 0, 1));
+        }
+        tx.put(TierRows.RESTORES, row, wish.until(0));
+        return new RestoresReply(before.stream().toList());
+    }
+
+    private static void finish(Transaction tx, Stamp stamp, TierCommand.FinishRestore c) throws RefusedException {
+        VersionRestore done = c.restore();
+        byte[] row = TierRows.pending(done.bucket(), done.version().sequence());
+        if (!done.until(0).equals(tx.get(TierRows.RESTORES, row))) {
+            return;
+        }
+        PartitionRef partition = c.partition();
+        if (partition != null
+                && restoreOf(tx, stamp, done).filter(VersionRestore::isOngoing).isPresent()) {
+            KeyVersions versions = new KeyVersions(PartitionScope.enter(tx, stamp, partition, done.key()), done.key());
+            StoredVersion version = find(versions, done.version());
+            if (version != null) {
+                markRestored(tx, stamp, done);
+                versions.replace(version, version, ObjectChange.Kind.RESTORE_COMPLETED);
+            }
+        }
+        tx.delete(TierRows.RESTORES, row);
+        TierRows.count(tx, 0, new TierUsage(0, 0, 0, 0, -1));
+    }
+
+    private static void markRestored(Transaction tx, Stamp stamp, VersionRestore restore) {
+        byte[] row = TierRows.restored(restore.bucket(), restore.version().sequence());
+        if (tx.get(TierRows.RESTORES, row) == null) {
+            // Nothing in the queue may be due before the present.
+            ReclaimQueue.add(
+                    tx,
+                    new ReleaseTask.RestoreRow(
+                            restore.bucket(), restore.version().sequence()),
+                    Math.max(restore.expiresMillis(), stamp.nowMillis()));
+        }
+        tx.put(TierRows.RESTORES, row, restore);
+    }
+
+    /** Deletes the record of a restore, or waits again if it was prolonged. */
+    public static void expire(Transaction tx, Stamp stamp, ReleaseTask.RestoreRow task) {
+        byte[] row = TierRows.restored(task.bucket(), task.sequence());
+        VersionRestore restore = tx.get(TierRows.RESTORES, row);
+        if (restore != null && restore.expiresMillis() > stamp.nowMillis()) {
+            ReclaimQueue.add(tx, task, restore.expiresMillis());
+        } else {
+            tx.delete(TierRows.RESTORES, row);
+        }
+    }
+
+    private static boolean keep(Transaction tx, Stamp stamp, TierCommand.KeepCopy c) throws RefusedException {
+        StoredExtent remote = tx.get(ContentRows.EXTENTS, ContentRows.extent(c.remote()));
+        ExtentSlice copy = c.copy();
+        if (remote == null
+                || remote.references() == 0
+                || c.expiresMillis() <= stamp.nowMillis()
+                || RestoredCopies.prolong(tx, c.remote(), c.expiresMillis())) {
+            return copy == null;
+        }
+        if (copy == null) {
+            return false;
+        }
+        if (!remote.volume().isTier()
+                || copy.volume().isTier()
+                || copy.extentLength() != remote.length()
+                || tx.get(ContentRows.EXTENTS, ContentRows.extent(copy.extent())) != null) {
+            throw new RefusedException(
+                    Refusal.INVALID_ARGUMENT, "extent " + copy.extent() + " is not a new copy of a remote extent");
+        }
+        ContentRules.requireYoung(stamp, copy.extent());
+        VolumeFences.admit(tx, copy.volume());
+        RestoredCopies.add(tx, c);
+        return true;
+    }
+
+    private static Optional<VersionRestore> restoreOf(Reader reader, Stamp stamp, VersionRestore of) {
+        return restoreOf(reader, new TierQuery.GetRestore(of.bucket(), of.key(), of.version(), stamp.nowMillis()));
+    }
+
+    private static Optional<VersionRestore> restoreOf(Reader reader, TierQuery.GetRestore q) {
+        long sequence = q.version().sequence();
+        return Optional.ofNullable(reader.get(TierRows.RESTORES, TierRows.restored(q.bucket(), sequence)))
+                .filter(restore -> restore.expiresMillis() > q.nowMillis())
+                .or(() -> Optional.ofNullable(reader.get(TierRows.RESTORES, TierRows.pending(q.bucket(), sequence))))
+                .filter(restore -> restore.key().equals(q.key()));
+    }
+
+    private static Reply pending(Reader reader, TierQuery.ListRestores q) {
+        VersionRestore after = q.after();
+        byte[] from = after == null
+                ? TierRows.pending()
+                : Keys.after(TierRows.pending(after.bucket(), after.version().sequence()));
+        List<VersionRestore> found = new ArrayList<>();
+        try (Rows<VersionRestore> rows = reader.scan(TierRows.RESTORES, from, Keys.successor(TierRows.pending()))) {
+            for (; rows.valid() && found.size() < Math.min(q.limit(), Query.MAX_PAGE); rows.next()) {
+                found.add(rows.value());
+            }
+        }
+        return new RestoresReply(found);
+    }
+}
