@@ -151,6 +151,16 @@ tests:
           - {labels: '{alertname="CofferAuditRecordsLost"}', value: 1}
           - {labels: '{alertname="CofferEventsLost"}', value: 1}
 
+  - name: The remote of a tier does not answer
+    interval: 1m
+    input_series:
+      - {series: 'coffer_tier_failing{job="coffer", instance="gw-1", class="COLD"}', values: 1x20}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="CofferTierFailing"}', value: 1}
+
   - name: An inventory keeps failing
     interval: 1m
     input_series:

@@ -140,6 +140,14 @@ groups:
           summary: 'The audit destination {{ $labels.sink }} has lost records of changes.'
           runbook: docs/operate/alerts.md#cofferauditrecordslost
 
+      - alert: CofferTierFailing
+        expr: max by (job, class) (coffer_tier_failing) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The tier of the storage class {{ $labels.class }} cannot be used.'
+          runbook: docs/operate/alerts.md#coffertierfailing
+
       - alert: CofferEventsLost
         expr: sum by (job) (increase(coffer_events_lost_total[1h])) > 0
         for: 1m

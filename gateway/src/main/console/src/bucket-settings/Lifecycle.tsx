@@ -6,6 +6,7 @@ import { type Expiration, freshRule, type Rule, type Scope, scopeOf, summary, wi
 import { SettingCard } from "./SettingCard";
 import { inS3 } from "./stores";
 import { TagFields } from "./Tags";
+import { TransitionFields } from "./Transitions";
 import { t } from "./texts";
 
 interface Configuration {
@@ -119,6 +120,8 @@ function RuleForm({ value: rule, onChange }: Fields<Rule>) {
         value={rule.AbortIncompleteMultipartUpload?.DaysAfterInitiation}
         onChange={(days) => set({ AbortIncompleteMultipartUpload: unlessEmpty({ DaysAfterInitiation: days }) })}
       />
+      <TransitionFields days="Days" value={rule.Transitions} onChange={(Transitions) => set({ Transitions })} />
+      <TransitionFields days="NoncurrentDays" value={rule.NoncurrentVersionTransitions} onChange={(moves) => set({ NoncurrentVersionTransitions: moves })} />
     </>
   );
 }

@@ -17,12 +17,21 @@ export interface Expiration {
   ExpiredObjectAllVersions?: boolean;
 }
 
+export interface Transition {
+  StorageClass?: string;
+  Days?: number;
+  Date?: string;
+  NoncurrentDays?: number;
+}
+
 export interface Rule {
   ID?: string;
   Status?: string;
   /** Rules of S3's first format have this in place of a filter. One document cannot mix the formats. */
   Prefix?: string;
   Filter?: Omit<Scope, "Tags"> & { Tag?: Tag; And?: Scope };
+  Transitions?: Transition[];
+  NoncurrentVersionTransitions?: Transition[];
   Expiration?: Expiration;
   NoncurrentVersionExpiration?: { NoncurrentDays?: number; NewerNoncurrentVersions?: number };
   AbortIncompleteMultipartUpload?: { DaysAfterInitiation?: number };
@@ -56,7 +65,10 @@ export function summary(rule: Rule): string {
   const abort = rule.AbortIncompleteMultipartUpload?.DaysAfterInitiation;
   const joined = (...parts: (string | number | boolean | undefined)[]) => parts.filter(Boolean).join(", ");
   const scope = joined(Prefix, ...Tags.map(tagText), above && `> ${bytes(above)}`, below && `< ${bytes(below)}`);
+  const when = (move: Transition) => move.Date?.slice(0, 10) ?? t.days(move.Days ?? move.NoncurrentDays ?? 0);
   const actions = joined(
+    ...(rule.Transitions ?? []).map((move) => t.moveTo(move.StorageClass ?? "?", when(move))),
+    ...(rule.NoncurrentVersionTransitions ?? []).map((move) => t.moveNoncurrentTo(move.StorageClass ?? "?", when(move))),
     Days && t.expireAfter(t.days(Days)),
     day && t.expireOn(day.slice(0, 10)),
     ExpiredObjectAllVersions && t.withAllVersions,

@@ -9,6 +9,7 @@ import {
   Gauge,
   HardDrive,
   KeyRound,
+  Layers,
   type LucideIcon,
   ScrollText,
   Settings,
@@ -133,6 +134,7 @@ const groups: SectionGroup[] = [
         needs: "ListProtectionPolicies",
         page: lazy(() => import("../protection")),
       },
+      { path: "/tiers", title: t.tiers, icon: Layers, needs: "ListTiers", page: lazy(() => import("../tiers")) },
       {
         path: "/requests",
         title: t.requests,

@@ -23,6 +23,7 @@ export const de: typeof en = {
   },
   overview: "Übersicht",
   hardware: "Hardware",
+  tiers: "Tiering",
   protection: "Datensicherheit",
   requests: "Anfragen",
   backups: "Sicherungen",

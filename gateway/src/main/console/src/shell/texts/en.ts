@@ -21,6 +21,7 @@ export const en = {
   },
   overview: "Overview",
   hardware: "Hardware",
+  tiers: "Tiering",
   protection: "Protection",
   requests: "Requests",
   backups: "Backups",

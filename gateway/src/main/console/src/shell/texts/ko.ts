@@ -23,6 +23,7 @@ export const ko: typeof en = {
   },
   overview: "개요",
   hardware: "하드웨어",
+  tiers: "계층화",
   protection: "데이터 보호",
   requests: "요청",
   backups: "백업",

@@ -74,7 +74,9 @@ class MetricsTest {
             try (AdminClient client = cluster.admin()) {
                 client.send("PUT", Map.of("lists", 1000), "buckets", "bucket", "rate-limit");
                 client.send("PUT", Map.of("bytes", 1_000_000), "buckets", "bucket", "quota");
+                client.send("PUT", Map.of("policy", "replica-1"), "tiers", "COLD");
             }
+            await().until(() -> cluster.metrics("gateway").contains("coffer_tier_failing{class=\"COLD\"} 0"));
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> cluster.metrics("gateway").contains("coffer_quota_used"));
             await().until(() -> cluster.metrics("gateway")
