@@ -121,7 +121,11 @@ function RuleForm({ value: rule, onChange }: Fields<Rule>) {
         onChange={(days) => set({ AbortIncompleteMultipartUpload: unlessEmpty({ DaysAfterInitiation: days }) })}
       />
       <TransitionFields days="Days" value={rule.Transitions} onChange={(Transitions) => set({ Transitions })} />
-      <TransitionFields days="NoncurrentDays" value={rule.NoncurrentVersionTransitions} onChange={(moves) => set({ NoncurrentVersionTransitions: moves })} />
+      <TransitionFields
+        days="NoncurrentDays"
+        value={rule.NoncurrentVersionTransitions}
+        onChange={(moves) => set({ NoncurrentVersionTransitions: moves })}
+      />
     </>
   );
 }

@@ -5,7 +5,11 @@ import type { Transition } from "./lifecycleRules";
 import { t } from "./texts";
 
 /** A transition on a date is kept, and can be changed in the document. */
-export function TransitionFields({ days, value = [], onChange }: Fields<Transition[] | undefined> & { days: "Days" | "NoncurrentDays" }) {
+export function TransitionFields({
+  days,
+  value = [],
+  onChange,
+}: Fields<Transition[] | undefined> & { days: "Days" | "NoncurrentDays" }) {
   const current = days === "Days";
   const replace = (all: Transition[]) => onChange(all.length > 0 ? all : undefined);
   return (
@@ -15,14 +19,27 @@ export function TransitionFields({ days, value = [], onChange }: Fields<Transiti
         return (
           <Group key={index} align="end" wrap="nowrap">
             {!transition.Date && (
-              <NumberField label={current ? t.moveDays : t.moveNoncurrentDays} value={transition[days]} onChange={(count) => set({ [days]: count })} />
+              <NumberField
+                label={current ? t.moveDays : t.moveNoncurrentDays}
+                value={transition[days]}
+                onChange={(count) => set({ [days]: count })}
+              />
             )}
-            <TextField label={t.storageClass} value={transition.StorageClass} onChange={(StorageClass) => set({ StorageClass })} />
-            <RemoveButton name={transition.StorageClass ?? t.storageClass} onClick={() => replace(value.toSpliced(index, 1))} />
+            <TextField
+              label={t.storageClass}
+              value={transition.StorageClass}
+              onChange={(StorageClass) => set({ StorageClass })}
+            />
+            <RemoveButton
+              name={transition.StorageClass ?? t.storageClass}
+              onClick={() => replace(value.toSpliced(index, 1))}
+            />
           </Group>
         );
       })}
-      <AddButton onClick={() => replace([...value, { [days]: 30 }])}>{current ? t.addTransition : t.addNoncurrentTransition}</AddButton>
+      <AddButton onClick={() => replace([...value, { [days]: 30 }])}>
+        {current ? t.addTransition : t.addNoncurrentTransition}
+      </AddButton>
     </>
   );
 }

@@ -68,7 +68,9 @@ export function summary(rule: Rule): string {
   const when = (move: Transition) => move.Date?.slice(0, 10) ?? t.days(move.Days ?? move.NoncurrentDays ?? 0);
   const actions = joined(
     ...(rule.Transitions ?? []).map((move) => t.moveTo(move.StorageClass ?? "?", when(move))),
-    ...(rule.NoncurrentVersionTransitions ?? []).map((move) => t.moveNoncurrentTo(move.StorageClass ?? "?", when(move))),
+    ...(rule.NoncurrentVersionTransitions ?? []).map((move) =>
+      t.moveNoncurrentTo(move.StorageClass ?? "?", when(move)),
+    ),
     Days && t.expireAfter(t.days(Days)),
     day && t.expireOn(day.slice(0, 10)),
     ExpiredObjectAllVersions && t.withAllVersions,

@@ -9,10 +9,30 @@ import { t } from "./texts";
 const of = (name: string) => ({ params: { path: { class: name } } });
 
 export const ACTIONS = {
-  recall: { needs: "RecallTier", title: t.recall, text: t.recallText, call: (name: string) => admin.POST("/v1/tiers/{class}/recall", of(name)) },
-  resume: { needs: "ResumeTier", title: t.resume, text: t.resumeText, call: (name: string) => admin.POST("/v1/tiers/{class}/resume", of(name)) },
-  "take-over": { needs: "TakeOverTier", title: t.takeOver, text: t.takeOverText, call: (name: string) => admin.POST("/v1/tiers/{class}/take-over", of(name)) },
-  remove: { needs: "DeleteTier", title: common.remove, text: t.removeText, call: (name: string) => admin.DELETE("/v1/tiers/{class}", of(name)) },
+  recall: {
+    needs: "RecallTier",
+    title: t.recall,
+    text: t.recallText,
+    call: (name: string) => admin.POST("/v1/tiers/{class}/recall", of(name)),
+  },
+  resume: {
+    needs: "ResumeTier",
+    title: t.resume,
+    text: t.resumeText,
+    call: (name: string) => admin.POST("/v1/tiers/{class}/resume", of(name)),
+  },
+  "take-over": {
+    needs: "TakeOverTier",
+    title: t.takeOver,
+    text: t.takeOverText,
+    call: (name: string) => admin.POST("/v1/tiers/{class}/take-over", of(name)),
+  },
+  remove: {
+    needs: "DeleteTier",
+    title: common.remove,
+    text: t.removeText,
+    call: (name: string) => admin.DELETE("/v1/tiers/{class}", of(name)),
+  },
 } as const;
 
 export type Action = keyof typeof ACTIONS;
@@ -47,17 +67,40 @@ export function AddTier({ onClose }: { onClose: () => void }) {
       submit={common.save}
       onClose={onClose}
       onSubmit={() => answer(admin.PUT("/v1/tiers/{class}", { ...of(name.trim()), body }))}
-      command={shell("coffer admin tier add", name, [remote ? "--at" : "--policy", where], remote && archive && "--archive")}
+      command={shell(
+        "coffer admin tier add",
+        name,
+        [remote ? "--at" : "--policy", where],
+        remote && archive && "--archive",
+      )}
     >
-      <TextInput label={common.name} description={t.nameHint} required data-autofocus value={name} onChange={(event) => setName(event.target.value.toUpperCase())} />
+      <TextInput
+        label={common.name}
+        description={t.nameHint}
+        required
+        data-autofocus
+        value={name}
+        onChange={(event) => setName(event.target.value.toUpperCase())}
+      />
       <NativeSelect
         label={t.kind}
-        data={[{ value: "remote", label: t.remoteTier }, { value: "policy", label: t.policy }]}
+        data={[
+          { value: "remote", label: t.remoteTier },
+          { value: "policy", label: t.policy },
+        ]}
         value={kind}
         onChange={(event) => setKind(event.target.value)}
       />
-      <TextInput label={remote ? t.place : t.policy} description={remote ? t.placeHint : "ec-8+3"} required value={where} onChange={(event) => setWhere(event.target.value)} />
-      {remote && <Checkbox label={t.archive} checked={archive} onChange={(event) => setArchive(event.target.checked)} />}
+      <TextInput
+        label={remote ? t.place : t.policy}
+        description={remote ? t.placeHint : "ec-8+3"}
+        required
+        value={where}
+        onChange={(event) => setWhere(event.target.value)}
+      />
+      {remote && (
+        <Checkbox label={t.archive} checked={archive} onChange={(event) => setArchive(event.target.checked)} />
+      )}
     </FormDialog>
   );
 }

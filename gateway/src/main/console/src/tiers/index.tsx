@@ -68,9 +68,25 @@ export default function Tiers() {
           columns={[
             { title: common.name, cell: ({ name }) => <Name>{name}</Name> },
             { title: t.place, wideOnly: true, cell: ({ place, policy }) => <Name>{place || policy}</Name> },
-            { title: t.reading, width: 140, wideOnly: true, cell: ({ archive }) => (archive ? t.afterRestore : t.atOnce) },
-            { title: t.stored, width: 100, alignRight: true, cell: (tier) => (tier.place ? bytes(tier.storedBytes) : "–") },
-            { title: t.held, width: 110, alignRight: true, wideOnly: true, cell: (tier) => (tier.place ? bytes(tier.heldBytes) : "–") },
+            {
+              title: t.reading,
+              width: 140,
+              wideOnly: true,
+              cell: ({ archive }) => (archive ? t.afterRestore : t.atOnce),
+            },
+            {
+              title: t.stored,
+              width: 100,
+              alignRight: true,
+              cell: (tier) => (tier.place ? bytes(tier.storedBytes) : "–"),
+            },
+            {
+              title: t.held,
+              width: 110,
+              alignRight: true,
+              wideOnly: true,
+              cell: (tier) => (tier.place ? bytes(tier.heldBytes) : "–"),
+            },
             {
               title: t.state,
               cell: ({ state, problem }) => (

@@ -2,7 +2,8 @@ import type { en } from "./en";
 
 export const de: typeof en = {
   tiers: "Tiering",
-  tiersText: "Eine Speicherklasse hält Objekte unter einer anderen Schutzrichtlinie oder in einem anderen S3-Speicher. Lebenszyklusregeln verschieben Objekte dorthin.",
+  tiersText:
+    "Eine Speicherklasse hält Objekte unter einer anderen Schutzrichtlinie oder in einem anderen S3-Speicher. Lebenszyklusregeln verschieben Objekte dorthin.",
   classes: "Speicherklassen",
   none: "Keine Speicherklassen",
   add: "Klasse hinzufügen",
@@ -26,10 +27,12 @@ export const de: typeof en = {
   recalled: "Zurückgeholt",
   removing: "Wird entfernt",
   recall: "Zurückholen",
-  recallText: "Die Klasse nimmt keine Objekte mehr an, und ihre Objekte kehren zu den Richtlinien ihrer Buckets zurück. Der Cluster braucht Platz dafür.",
+  recallText:
+    "Die Klasse nimmt keine Objekte mehr an, und ihre Objekte kehren zu den Richtlinien ihrer Buckets zurück. Der Cluster braucht Platz dafür.",
   resume: "Fortsetzen",
   resumeText: "Das Zurückholen endet, und die Klasse nimmt wieder Objekte an.",
   takeOver: "Übernehmen",
-  takeOverText: "Dieser Cluster wird Eigentümer des Speicherorts. Tun Sie das nur, wenn kein anderer Cluster ihn nutzt, etwa nach einer Wiederherstellung der Metadaten.",
+  takeOverText:
+    "Dieser Cluster wird Eigentümer des Speicherorts. Tun Sie das nur, wenn kein anderer Cluster ihn nutzt, etwa nach einer Wiederherstellung der Metadaten.",
   removeText: "Die Klasse wird entfernt, sobald sie leer ist. Das lässt sich nicht rückgängig machen.",
 };

@@ -1,6 +1,7 @@
 export const en = {
   tiers: "Tiering",
-  tiersText: "A storage class keeps objects under another protection policy or in another S3 store. Lifecycle rules move objects to it.",
+  tiersText:
+    "A storage class keeps objects under another protection policy or in another S3 store. Lifecycle rules move objects to it.",
   classes: "Storage classes",
   none: "No storage classes",
   add: "Add a class",
@@ -24,10 +25,12 @@ export const en = {
   recalled: "Recalled",
   removing: "Being removed",
   recall: "Recall",
-  recallText: "The class takes no more objects, and its objects return to the policies of their buckets. The cluster needs room for them.",
+  recallText:
+    "The class takes no more objects, and its objects return to the policies of their buckets. The cluster needs room for them.",
   resume: "Resume",
   resumeText: "The recall ends, and the class takes objects again.",
   takeOver: "Take over",
-  takeOverText: "This cluster becomes the owner of the tier. Do this only if no other cluster uses it, as after a restore of the metadata.",
+  takeOverText:
+    "This cluster becomes the owner of the tier. Do this only if no other cluster uses it, as after a restore of the metadata.",
   removeText: "The class is removed as soon as it is empty. This cannot be undone.",
 };

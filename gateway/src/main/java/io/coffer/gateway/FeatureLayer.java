@@ -141,7 +141,8 @@ final class FeatureLayer {
                 access.acls,
                 access.authorizer,
                 access.profiles,
-                store.remotes);
+                store.remotes,
+                store.tiers.classes());
         replications = new Replications(
                 site,
                 new ChangeLogs(metadata, store.maps, store.bucketService),

@@ -23,6 +23,7 @@ public final class CatalogFixture {
             null,
             null,
             null,
+            null,
             null));
 
     private CatalogFixture() {}

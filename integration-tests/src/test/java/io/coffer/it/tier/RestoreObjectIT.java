@@ -55,6 +55,7 @@ class RestoreObjectIT {
         store.s3().createBucket(create -> create.bucket("tier"));
         addRemote(store, "self", store);
         admin(store, "tier add GLACIER --at self/tier/cold --archive");
+        admin(store, "tier add DEEP --at self/tier/deep");
         admin(store, "tier add WARM --at self/tier/warm --remote-class STANDARD_IA");
     }
 
@@ -156,6 +157,32 @@ class RestoreObjectIT {
                 .isEqualTo(Arrays.copyOfRange(bytes, 65530, 65541));
         assertThat(store.request("GET", "/" + bucket + "/k?partNumber=2").send().body())
                 .isEqualTo(Arrays.copyOfRange(bytes, 5 << 20, bytes.length));
+    }
+
+    @Test
+    void anArchivedObjectIsReplicatedIntoTheClassOfTheRule() {
+        String other = store.newBucket();
+        for (String name : List.of(bucket, other)) {
+            store.s3()
+                    .putBucketVersioning(put ->
+                            put.bucket(name).versioningConfiguration(versioning -> versioning.status("Enabled")));
+        }
+        store.s3()
+                .putBucketReplication(put -> put.bucket(bucket)
+                        .replicationConfiguration(replication -> replication
+                                .role("")
+                                .rules(rule -> rule.status("Enabled")
+                                        .priority(1)
+                                        .filter(filter -> filter.prefix(""))
+                                        .deleteMarkerReplication(markers -> markers.status("Disabled"))
+                                        .destination(to -> to.bucket("arn:aws:s3:::" + other)
+                                                .storageClass("DEEP")))));
+
+        put(store, bucket, "k", bytes("k", LARGE), "GLACIER");
+
+        await().atMost(PATIENCE)
+                .until(() -> tier(store, "DEEP").path("storedBytes").asLong() == LARGE);
+        assertHas(store, other, "k", bytes("k", LARGE));
     }
 
     @Test

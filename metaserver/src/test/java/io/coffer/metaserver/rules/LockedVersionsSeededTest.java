@@ -23,8 +23,6 @@ import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionSettings;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.bucket.Versioning;
-import io.coffer.common.metadata.change.ChangeCommand;
-import io.coffer.common.metadata.change.Subscription;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.encryption.FindSeals;
 import io.coffer.common.metadata.encryption.RenewSeals;
@@ -47,8 +45,6 @@ import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
-import io.coffer.common.metadata.quota.Quantity;
-import io.coffer.common.metadata.quota.SetAllowance;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.rewrite.FindRuns;
 import io.coffer.common.metadata.rewrite.FoundRun;
@@ -56,6 +52,7 @@ import io.coffer.common.metadata.rewrite.Revisit;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.rewrite.RunReplacement;
 import io.coffer.common.metadata.standin.ReplaceStandIn;
+import io.coffer.common.metadata.tier.TierCommand;
 import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.wire.RandomRecords;
@@ -71,6 +68,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -334,24 +332,8 @@ class LockedVersionsSeededTest {
                 () -> new ObjectCommand.PurgePartition(
                         BUCKET, PARTITION.partition(), purged, random.nextInt(1, 50), 0));
         all.put(ReplaceStandIn.class, this::anyReplacement);
-        all.put(
-                SetAllowance.class,
-                () -> new SetAllowance(1, new Quantity(random.nextInt(100), 1), random.nextBoolean()));
-        all.put(
-                ChangeCommand.SetSubscriptions.class,
-                () -> new ChangeCommand.SetSubscriptions(
-                        BUCKET,
-                        PARTITION.partition(),
-                        random.nextInt(1000),
-                        List.of(new Subscription("hook", ByteBuffer.allocate(0)))));
-        all.put(
-                ChangeCommand.AdvanceCursor.class,
-                () -> new ChangeCommand.AdvanceCursor(BUCKET, "hook", 1, random.nextInt(1000), ""));
-        all.put(
-                ChangeCommand.WatchChanges.class,
-                () -> new ChangeCommand.WatchChanges(BUCKET, "watch", random.nextInt(1000)));
-        all.put(ChangeCommand.TrimChangeLog.class, () -> new ChangeCommand.TrimChangeLog(BUCKET, random.nextBoolean()));
-        all.put(ChangeCommand.LimitChangeLogs.class, () -> new ChangeCommand.LimitChangeLogs(random.nextInt(10_000)));
+        BookkeepingCommands.all(() -> random).forEach((type, command) -> all.put(type, command::get));
+        RandomRecords.leaves(TierCommand.class).forEach(type -> all.put(type, () -> anyTierCommand(type)));
         all.put(RenewSeals.class, this::anyRenewal);
         all.put(RewriteCommand.ReplaceRuns.class, this::anyRewrite);
         all.put(RewriteCommand.QueueRevisit.class, () -> new RewriteCommand.QueueRevisit(BUCKET, key()));
@@ -374,6 +356,15 @@ class LockedVersionsSeededTest {
                 .as("each command is aimed at locked versions")
                 .containsExactlyInAnyOrderElementsOf(COMMANDS);
         return all;
+    }
+
+    private TierCommand<?> anyTierCommand(Class<?> type) {
+        Locked at = Objects.requireNonNullElseGet(
+                aim(), () -> new Locked(key(), VersionSelector.NULL, group.extent(1), VersionLock.NONE));
+        return TierCommands.at(group, at.key(), at.version(), at.extent()).stream()
+                .filter(type::isInstance)
+                .findFirst()
+                .orElseThrow();
     }
 
     private static Seal seal(int version) {

@@ -7,9 +7,14 @@ import io.coffer.proto.metadata.TierMessages;
 /**
  * A client's request to make an archived version readable for some days.
  *
+ * @param version only its sequence is kept
  * @param expiresMillis since 1970; 0 while the restore is in progress
  */
 public record VersionRestore(BucketId bucket, String key, VersionId version, int days, long expiresMillis) {
+
+    public VersionRestore {
+        version = new VersionId(version.sequence());
+    }
 
     public boolean isOngoing() {
         return expiresMillis == 0;

@@ -178,6 +178,12 @@ abstract class AdminFixture {
 
     final Remotes remotes =
             new Remotes(metadata, new Sealer(new byte[32], new SecureRandom()), Outbound.DEFAULT.tenants());
+    final Tiers tiers = new Tiers(
+            metadata,
+            new ClusterMapCache(metadata, InstantSource.system()),
+            tier -> new S3TierBucket(remotes, tier),
+            SecureRandom::new,
+            Ticker.SYSTEM);
 
     private final BucketService buckets = new BucketService(metadata, new BucketCache(metadata, clock));
     final Replications replications = new Replications(
@@ -189,7 +195,8 @@ abstract class AdminFixture {
                     null,
                     null,
                     profiles,
-                    remotes),
+                    remotes,
+                    tiers.classes()),
             new ChangeLogs(metadata, new ClusterMapCache(metadata, clock), buckets),
             (_, _) -> null,
             () -> random);
@@ -281,12 +288,7 @@ abstract class AdminFixture {
                     new SecureRandom())),
             remotes,
             replications,
-            new Tiers(
-                    metadata,
-                    new ClusterMapCache(metadata, InstantSource.system()),
-                    tier -> new S3TierBucket(remotes, tier),
-                    SecureRandom::new,
-                    Ticker.SYSTEM),
+            tiers,
             () -> notReady,
             () -> copied,
             () -> "coffer_up 1\n",

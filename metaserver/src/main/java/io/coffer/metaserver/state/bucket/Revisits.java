@@ -35,7 +35,7 @@ public final class Revisits {
         }
     }
 
-    /** Notes a new version. */
+    /** Notes a version that is new, or has just got its bytes. */
     public static void noteVersion(PartitionScope scope, String key, ObjectAttributes attributes) {
         if (ClassMark.of(attributes).id() != 0) {
             MoveQueue.add(scope.tx(), scope.stamp(), scope.bucket(), key);

@@ -87,8 +87,8 @@ public final class ReclaimRows {
                 row.put(PARTITION_UPLOADS).putLong(partition.value());
             case ReleaseTask.RestoredCopy(ExtentId remote) ->
                 row.put(RESTORED_COPY).putLong(remote.high()).putLong(remote.low());
-            case ReleaseTask.RestoreRow(BucketId bucket, long sequence) ->
-                row.put(RESTORE_ROW).putLong(bucket.value()).putLong(sequence);
+            case ReleaseTask.RestoreRow(BucketId bucket, long slot) ->
+                row.put(RESTORE_ROW).putLong(bucket.value()).putLong(slot);
             case ReleaseTask.ChainEnd(long chain, long end) ->
                 row.put(CHAIN_END).putLong(chain).putLong(end);
             case ReleaseTask.ClientTokenRow(long high, long low) ->

@@ -26,7 +26,7 @@ public sealed interface ReleaseTask {
     record RestoredCopy(ExtentId remote) implements ReleaseTask {}
 
     /** The record that a version is restored, unless it was prolonged. */
-    record RestoreRow(BucketId bucket, long sequence) implements ReleaseTask {}
+    record RestoreRow(BucketId bucket, long slot) implements ReleaseTask {}
 
     /** The uploads that were in progress when a partition was closed. */
     record PartitionUploads(PartitionId partition) implements ReleaseTask {}

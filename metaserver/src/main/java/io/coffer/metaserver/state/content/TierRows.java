@@ -1,9 +1,11 @@
 package io.coffer.metaserver.state.content;
 
 import io.coffer.common.id.BucketId;
+import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.tier.TierUsage;
 import io.coffer.common.metadata.tier.VersionRestore;
 import io.coffer.metaserver.store.Family;
+import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.ScalarRows;
 import io.coffer.metaserver.store.Table;
@@ -11,6 +13,7 @@ import io.coffer.metaserver.store.Transaction;
 import io.coffer.proto.metadata.TierMessages;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.zip.CRC32C;
 
 /** The counters of remote tiers, and the rows of restores. See {@code docs/internals/formats/tiers.md}. */
 public final class TierRows {
@@ -38,17 +41,24 @@ public final class TierRows {
         return row(BUCKETS_PART, bucket.value());
     }
 
+    /** Names a version within its bucket. The sequence alone does not, because replicas of different keys may share one. */
+    public static long slot(String key, VersionId version) {
+        CRC32C crc = new CRC32C();
+        crc.update(Keys.utf8(key));
+        return version.sequence() ^ (crc.getValue() << Integer.SIZE);
+    }
+
     /** The prefix of the restores in progress. */
     public static byte[] pending() {
         return row(PENDING_PART);
     }
 
-    public static byte[] pending(BucketId bucket, long sequence) {
-        return row(PENDING_PART, bucket.value(), sequence);
+    public static byte[] pending(BucketId bucket, long slot) {
+        return row(PENDING_PART, bucket.value(), slot);
     }
 
-    public static byte[] restored(BucketId bucket, long sequence) {
-        return row(RESTORED_PART, bucket.value(), sequence);
+    public static byte[] restored(BucketId bucket, long slot) {
+        return row(RESTORED_PART, bucket.value(), slot);
     }
 
     /** @param tier 0 for the counters of the waiting work */

@@ -115,6 +115,7 @@ public final class KeyVersions {
             add(version, kind);
         } else {
             putOther(version);
+            Revisits.noteVersion(scope, key, version.attributes());
             scope.count(usage -> usage.plusVersion(version.deleteMarker(), version.size(), 1));
             log(kind, version);
         }

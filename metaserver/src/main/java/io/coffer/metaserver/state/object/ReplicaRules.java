@@ -116,6 +116,7 @@ public final class ReplicaRules {
                     own.attributes().withEncryption(given.attributes().encryption()),
                     content(scope, c),
                     own.provenance().withAbsent(false)));
+            Revisits.noteVersion(scope, given.key(), own.attributes());
         } else {
             throw new RefusedException(Refusal.PRECONDITION_FAILED);
         }

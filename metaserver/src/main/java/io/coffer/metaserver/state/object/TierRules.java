@@ -92,7 +92,6 @@ public final class TierRules {
             StoredVersion version = find(versions, change.version());
             if (version != null && ClassMark.of(version.attributes()).id() == change.from()) {
                 versions.replace(
-                        version,
                         version.withAttributes(change.to().onto(version.attributes(), change.name())),
                         ObjectChange.Kind.CLASS_SET);
                 MoveQueue.add(scope.tx(), scope.stamp(), scope.bucket(), change.key());
@@ -119,13 +118,13 @@ public final class TierRules {
         }
         Optional<VersionRestore> before = restoreOf(tx, scope.stamp(), wish);
         if (before.isEmpty()) {
-            versions.replace(version, version, ObjectChange.Kind.RESTORE_BEGUN);
+            versions.replace(version, ObjectChange.Kind.RESTORE_BEGUN);
         } else if (before.get().isOngoing()) {
             return new RestoresReply(List.of(before.get()));
         } else {
             markRestored(tx, scope.stamp(), wish);
         }
-        byte[] row = TierRows.pending(wish.bucket(), wish.version().sequence());
+        byte[] row = TierRows.pending(wish.bucket(), TierRows.slot(wish.key(), wish.version()));
         if (tx.get(TierRows.RESTORES, row) == null) {
             TierRows.count(tx, 0, new TierUsage(0, 0, 0, 0, 1));
         }
@@ -135,7 +134,7 @@ public final class TierRules {
 
     private static void finish(Transaction tx, Stamp stamp, TierCommand.FinishRestore c) throws RefusedException {
         VersionRestore done = c.restore();
-        byte[] row = TierRows.pending(done.bucket(), done.version().sequence());
+        byte[] row = TierRows.pending(done.bucket(), TierRows.slot(done.key(), done.version()));
         if (!done.until(0).equals(tx.get(TierRows.RESTORES, row))) {
             return;
         }
@@ -146,7 +145,7 @@ public final class TierRules {
             StoredVersion version = find(versions, done.version());
             if (version != null) {
                 markRestored(tx, stamp, done);
-                versions.replace(version, version, ObjectChange.Kind.RESTORE_COMPLETED);
+                versions.replace(version, ObjectChange.Kind.RESTORE_COMPLETED);
             }
         }
         tx.delete(TierRows.RESTORES, row);
@@ -154,13 +153,12 @@ public final class TierRules {
     }
 
     private static void markRestored(Transaction tx, Stamp stamp, VersionRestore restore) {
-        byte[] row = TierRows.restored(restore.bucket(), restore.version().sequence());
+        byte[] row = TierRows.restored(restore.bucket(), TierRows.slot(restore.key(), restore.version()));
         if (tx.get(TierRows.RESTORES, row) == null) {
             // Nothing in the queue may be due before the present.
             ReclaimQueue.add(
                     tx,
-                    new ReleaseTask.RestoreRow(
-                            restore.bucket(), restore.version().sequence()),
+                    new ReleaseTask.RestoreRow(restore.bucket(), TierRows.slot(restore.key(), restore.version())),
                     Math.max(restore.expiresMillis(), stamp.nowMillis()));
         }
         tx.put(TierRows.RESTORES, row, restore);
@@ -168,7 +166,7 @@ public final class TierRules {
 
     /** Deletes the record of a restore, or waits again if it was prolonged. */
     public static void expire(Transaction tx, Stamp stamp, ReleaseTask.RestoreRow task) {
-        byte[] row = TierRows.restored(task.bucket(), task.sequence());
+        byte[] row = TierRows.restored(task.bucket(), task.slot());
         VersionRestore restore = tx.get(TierRows.RESTORES, row);
         if (restore != null && restore.expiresMillis() > stamp.nowMillis()) {
             ReclaimQueue.add(tx, task, restore.expiresMillis());
@@ -207,10 +205,10 @@ public final class TierRules {
     }
 
     private static Optional<VersionRestore> restoreOf(Reader reader, TierQuery.GetRestore q) {
-        long sequence = q.version().sequence();
-        return Optional.ofNullable(reader.get(TierRows.RESTORES, TierRows.restored(q.bucket(), sequence)))
+        long slot = TierRows.slot(q.key(), q.version());
+        return Optional.ofNullable(reader.get(TierRows.RESTORES, TierRows.restored(q.bucket(), slot)))
                 .filter(restore -> restore.expiresMillis() > q.nowMillis())
-                .or(() -> Optional.ofNullable(reader.get(TierRows.RESTORES, TierRows.pending(q.bucket(), sequence))))
+                .or(() -> Optional.ofNullable(reader.get(TierRows.RESTORES, TierRows.pending(q.bucket(), slot))))
                 .filter(restore -> restore.key().equals(q.key()));
     }
 
@@ -218,7 +216,7 @@ public final class TierRules {
         VersionRestore after = q.after();
         byte[] from = after == null
                 ? TierRows.pending()
-                : Keys.after(TierRows.pending(after.bucket(), after.version().sequence()));
+                : Keys.after(TierRows.pending(after.bucket(), TierRows.slot(after.key(), after.version())));
         List<VersionRestore> found = new ArrayList<>();
         try (Rows<VersionRestore> rows = reader.scan(TierRows.RESTORES, from, Keys.successor(TierRows.pending()))) {
             for (; rows.valid() && found.size() < Math.min(q.limit(), Query.MAX_PAGE); rows.next()) {

@@ -50,6 +50,7 @@ class TierRowsFormatTest {
                             new ExtentSlice(new ExtentId(3, 4), new VolumeId(6), GroupId.ONLY_BUCKETS, 100, 0, 100),
                             8));
 
+            assertThat(TierRows.slot("123456789", new VersionId(5))).isEqualTo(0xe3069283_00000005L);
             StringBuilder text = new StringBuilder();
             try (Rows<ByteBuffer> rows = tx.scan(new Table<>(Family.RECLAIM, ScalarRows.BYTES), new byte[0], null)) {
                 for (; rows.valid(); rows.next()) {

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.replica.ReplicationRule;
+import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.StorageClasses;
@@ -98,8 +99,7 @@ public record CofferLink(Site site, Bucket bucket, ReplicationDestination destin
     private ReplicaRequest head(ObjectVersion version) throws RequestException {
         ReplicationRule.Replicas options =
                 Objects.requireNonNull(destination.ruleFor(version)).replicas();
-        Map<String, String> headers = new HashMap<>(version.attributes().headers());
-        headers.remove(StorageClasses.HEADER);
+        Map<String, String> headers = new HashMap<>(withoutClass(version.attributes()));
         if (!options.storageClass().isEmpty()
                 && !options.storageClass().equals(StorageClasses.STANDARD)
                 && !version.deleteMarker()) {
@@ -273,8 +273,6 @@ public record CofferLink(Site site, Bucket bucket, ReplicationDestination destin
     }
 
     private static Map<String, String> withoutClass(ObjectAttributes attributes) {
-        Map<String, String> headers = new HashMap<>(attributes.headers());
-        headers.remove(StorageClasses.HEADER);
-        return headers;
+        return ClassMark.NONE.onto(attributes, "").headers();
     }
 }

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.replica.ReplicationRule;
+import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.AppendableObjects;
@@ -88,8 +89,9 @@ record ForeignUpload(
 
     private Map<String, String> headers() throws RequestException {
         ObjectAttributes attributes = version.attributes();
-        Map<String, String> headers = new HashMap<>(attributes.headers());
-        headers.keySet().removeAll(Set.of("content-type", StorageClasses.HEADER, AppendableObjects.TYPE));
+        Map<String, String> headers =
+                new HashMap<>(ClassMark.NONE.onto(attributes, "").headers());
+        headers.keySet().removeAll(Set.of("content-type", AppendableObjects.TYPE));
         Map<String, String> metadata = new HashMap<>(attributes.userMetadata());
         metadata.put(ForeignBucket.ORIGIN, origin());
         metadata.replaceAll((_, value) -> UserMetadata.encode(value));

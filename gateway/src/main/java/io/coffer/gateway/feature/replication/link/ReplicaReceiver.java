@@ -84,7 +84,7 @@ public record ReplicaReceiver(Site site) {
                 && (sender == null || ReplicaChecks.mayGrant(site.access(), sender, bucket, given));
         return given.with(
                 bucket.owner(),
-                given.attributes().withAcl(grants ? acl : null),
+                site.classes().assign(bucket, given.attributes().withAcl(grants ? acl : null)),
                 Provenance.of(Provenance.Source.COFFER, given.provenance().foreignId())
                         .with(new Provenance.Stamps(stamps.tags(), stamps.hold(), grants ? stamps.acl() : 0)));
     }

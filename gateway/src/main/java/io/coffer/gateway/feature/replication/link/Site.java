@@ -10,6 +10,7 @@ import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.remote.Remotes;
+import io.coffer.gateway.store.tier.ClassCatalog;
 
 /** The parts of this cluster that links and the receiver of replicas use. */
 public record Site(
@@ -20,7 +21,8 @@ public record Site(
         AccessLists lists,
         AccessCheck access,
         SwitchSource switches,
-        Remotes remotes) {
+        Remotes remotes,
+        ClassCatalog classes) {
     /** A text that differs between any two buckets of any clusters. */
     public String identityOf(Bucket bucket) throws RequestException {
         return metadata.clusterId() + ":" + bucket.id().value();
