@@ -266,6 +266,7 @@ final class ApiLayer {
                 features.events,
                 store.remotes,
                 features.replications,
+                features.adoptions,
                 store.tiers,
                 parts.readiness(),
                 parts.copied(),

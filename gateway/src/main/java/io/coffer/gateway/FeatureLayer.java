@@ -24,6 +24,8 @@ import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.feature.rate.RateLimits;
 import io.coffer.gateway.feature.rate.RateShares;
 import io.coffer.gateway.feature.replication.Replications;
+import io.coffer.gateway.feature.replication.adopt.Adoptions;
+import io.coffer.gateway.feature.replication.adopt.FallThrough;
 import io.coffer.gateway.feature.replication.link.Site;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.usage.StorageSampler;
@@ -61,6 +63,7 @@ final class FeatureLayer {
     final StoredBranding branding;
     final BucketEvents events;
     final Replications replications;
+    final Adoptions adoptions;
 
     FeatureLayer(Gateway.Settings settings, Gateway.Parts parts, StoreLayer store, AccessLayer access) {
         InstantSource clock = parts.clock();
@@ -143,11 +146,10 @@ final class FeatureLayer {
                 access.profiles,
                 store.remotes,
                 store.tiers.classes());
-        replications = new Replications(
-                site,
-                new ChangeLogs(metadata, store.maps, store.bucketService),
-                rateShares::ofBandwidth,
-                parts.random());
+        ChangeLogs logs = new ChangeLogs(metadata, store.maps, store.bucketService);
+        replications = new Replications(site, logs, rateShares::ofBandwidth, parts.random());
+        adoptions = new Adoptions(replications, logs);
+        store.objects.adoptThrough(new FallThrough(site, adoptions));
         events = new BucketEvents(new BucketEvents.Parts(
                 metadata,
                 store.maps,

@@ -274,11 +274,13 @@ public final class Gateway implements Measured {
         AutoCloseable metering = startMetering(scheduler, Node.Role.GATEWAY);
         AutoCloseable events = features.events.start(scheduler, self, share);
         AutoCloseable replication = features.replications.start(scheduler, self, share);
+        AutoCloseable adoption = features.adoptions.start(scheduler, self, share);
         Scheduler.Running others = scheduler.start(jobs);
         return () -> {
             try (logs) {
                 events.close();
                 replication.close();
+                adoption.close();
                 inventories.close();
                 coding.close();
                 store.rewriting.shutdownNow();

@@ -239,6 +239,7 @@ final class ArchitectureTest {
                         "TierState",
                         "StoredInventories",
                         "ReplicationProgress",
+                        "Adoption",
                         "EventTargets");
     }
 

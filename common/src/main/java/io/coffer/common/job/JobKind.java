@@ -11,6 +11,7 @@ public enum JobKind {
     ACCESS_LOG_SWEEP(Ownership.SHARE, Pause.ALLOWED, "", "Completes the log objects that a failed gateway has begun."),
     ACME_ORDERS(Ownership.LEASE, Pause.REFUSED, "", "Orders and renews certificates by ACME."),
     ACME_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Loads the certificates that were ordered by ACME."),
+    ADOPTION(Ownership.SHARE, Pause.ALLOWED, "", "Copies the buckets that are moving in from other stores."),
     ALARM_DELIVERY(Ownership.LEASE, Pause.REFUSED, "", "Announces alarms by e-mail and webhook."),
     ALARMS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks the cluster for alarms, which the metrics then show."),
     BACKUP(Ownership.LEASE, Pause.REFUSED, "bytes", "Writes ordered and scheduled backups of the metadata."),

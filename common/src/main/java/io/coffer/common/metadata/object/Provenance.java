@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The part of a version that replication and adoption keep. It is {@link #NONE} in buckets that use neither.
  *
  * @param arrivedMillis the time at which it came from another store; 0 if it was made here
- * @param foreignId its id in a store with other ids; empty for none
+ * @param foreignId its id in a store with other ids, or the name of its entry in an adopted store; empty for none
  * @param absent whether its bytes are still in the store that its bucket adopts
  * @param revision the number of changes that clients of this cluster have made to its tags, lock and ACL
  */

@@ -28,13 +28,13 @@ public sealed interface ReplicaCommand<R extends Reply> extends BucketGroupComma
      *
      * @param version with a provenance that names its source
      * @param payload null for a description alone; {@link Payload.Assembled} takes all parts of an upload
-     * @param seenAs the name of its {@link SourceEntry} if it is new to an adoption; otherwise empty
+     * @param adopts whether an adoption has found it. It is ignored if it was seen before, and the refusal is NO_SUCH_ENTITY once the adoption has ended
      */
     record PutReplica(
             PartitionRef partition,
             ObjectVersion version,
             @Nullable Payload payload,
-            String seenAs) implements ReplicaCommand<Reply.Done> {
+            boolean adopts) implements ReplicaCommand<Reply.Done> {
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
             ReplicaMessages.PutReplica.Builder m = envelope.getPutReplicaBuilder()
@@ -49,7 +49,7 @@ public sealed interface ReplicaCommand<R extends Reply> extends BucketGroupComma
                     .setParts(version.parts())
                     .setAttributes(version.attributes().toMessage())
                     .setProvenance(version.provenance().toMessage())
-                    .setSeenAs(seenAs);
+                    .setAdopts(adopts);
             if (version.checksum() != null) {
                 m.setChecksum(version.checksum().toMessage());
             }
@@ -78,7 +78,7 @@ public sealed interface ReplicaCommand<R extends Reply> extends BucketGroupComma
                             0,
                             provenance),
                     m.hasPayload() ? Payload.fromMessage(m.getPayload()) : null,
-                    m.getSeenAs());
+                    m.getAdopts());
         }
     }
 
@@ -123,6 +123,22 @@ public sealed interface ReplicaCommand<R extends Reply> extends BucketGroupComma
                     PartitionRef.fromMessage(m.getPartition()),
                     Messages.map(m.getReceiptsList(), VersionReceipt::fromMessage),
                     Messages.map(m.getSeenList(), SourceEntry::fromMessage));
+        }
+    }
+
+    /** Removes a version whose bytes are absent, whatever its lock, and forgets that it was seen. Any other version stays. */
+    record DropAbsent(PartitionRef partition, String key, VersionId version) implements ReplicaCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getDropAbsentBuilder()
+                    .setPartition(partition.toMessage())
+                    .setKey(key)
+                    .setVersion(version.sequence());
+        }
+
+        public static DropAbsent fromMessage(ReplicaMessages.DropAbsent m) {
+            return new DropAbsent(
+                    PartitionRef.fromMessage(m.getPartition()), m.getKey(), new VersionId(m.getVersion()));
         }
     }
 

@@ -1,13 +1,28 @@
 package io.coffer.common.metadata.replica;
 
+import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.proto.metadata.ReplicaMessages;
 
 /**
  * A version of the store that a bucket adopts. The bucket remembers the entries that it has seen, so that a deleted version does not come back.
  *
- * @param name its version id, or for a null version a text that changes when the object is replaced
+ * @param name its version id. For a null version, a space and a text follow that changes when the object is replaced
  */
 public record SourceEntry(String key, String name) {
+    /** The consumer of the change log by which a bucket adopts. */
+    public static final String CONSUMER = "adoption";
+
+    /** The entry from which a version was adopted. */
+    public static SourceEntry of(ObjectVersion adopted) {
+        return new SourceEntry(adopted.key(), adopted.provenance().foreignId());
+    }
+
+    /** Empty for a store without versioning. */
+    public String versionId() {
+        int space = name.indexOf(' ');
+        return space < 0 ? name : name.substring(0, space);
+    }
+
     ReplicaMessages.SourceEntry toMessage() {
         return ReplicaMessages.SourceEntry.newBuilder()
                 .setKey(key)

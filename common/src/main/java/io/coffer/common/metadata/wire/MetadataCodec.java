@@ -238,6 +238,7 @@ public final class MetadataCodec {
             case NOTE_PROGRESS -> ChangeCommand.NoteProgress.fromMessage(m.getNoteProgress());
             case PUT_REPLICA -> ReplicaCommand.PutReplica.fromMessage(m.getPutReplica());
             case NOTE_RECEIPTS -> ReplicaCommand.NoteReceipts.fromMessage(m.getNoteReceipts());
+            case DROP_ABSENT -> ReplicaCommand.DropAbsent.fromMessage(m.getDropAbsent());
             case FORGET_SEEN ->
                 new ReplicaCommand.ForgetSeen(new BucketId(m.getForgetSeen().getBucket()));
             case COMMAND_NOT_SET -> throw new IllegalArgumentException("an unknown or empty command");

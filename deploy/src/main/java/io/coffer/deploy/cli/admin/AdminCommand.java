@@ -67,6 +67,7 @@ public final class AdminCommand implements Callable<Integer> {
             EventCommand.class,
             InventoryCommand.class,
             RemoteCommand.class,
+            AdoptCommand.class,
             ReplicationCommand.class,
             StorageClassCommand.class,
             ListingCommands.Regions.class,

@@ -13,6 +13,7 @@ import io.coffer.gateway.api.admin.price.PriceRoutes;
 import io.coffer.gateway.api.admin.profile.ProfileRoutes;
 import io.coffer.gateway.api.admin.quota.QuotaRoutes;
 import io.coffer.gateway.api.admin.quota.RateLimitRoutes;
+import io.coffer.gateway.api.admin.remote.AdoptionRoutes;
 import io.coffer.gateway.api.admin.remote.RemoteRoutes;
 import io.coffer.gateway.api.admin.remote.ReplicationRoutes;
 import io.coffer.gateway.api.admin.route.Access;
@@ -49,6 +50,7 @@ final class AdminRoutes {
         routes.addAll(EventRoutes.of(parts, reach));
         routes.addAll(RemoteRoutes.of(parts, reach));
         routes.addAll(ReplicationRoutes.of(parts, reach));
+        routes.addAll(AdoptionRoutes.of(parts, reach));
         routes.addAll(TierRoutes.of(parts, reach));
         routes.addAll(InspectionRoutes.of(parts, reach));
         routes.addAll(SupportRoutes.of(parts, routes));

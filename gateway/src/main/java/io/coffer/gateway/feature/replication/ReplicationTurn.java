@@ -285,7 +285,7 @@ final class ReplicationTurn {
         List<ReplicaCommand.VersionReceipt> made = new ArrayList<>();
         String cause = "";
         if (version != null && destination.isOutstanding(version, isNew)) {
-            cause = Attempts.causeOfFailure(() -> made.addAll(link.send(version, pace)), link::check);
+            cause = Attempts.causeOfFailure(() -> made.addAll(link.send(withBytes(version), pace)), link::check);
             (cause.isEmpty() ? parts.counts().sent : parts.counts().failed).increment();
         }
         ObjectVersion failed = cause.isEmpty() ? null : versions.find(bucket, key, new VersionSelector.Exact(id));
@@ -315,6 +315,13 @@ final class ReplicationTurn {
                 sinceMillis,
                 cause);
         return () -> progress = progress.with(progress.setAside().plus(failure, now()));
+    }
+
+    /** The old store of an adoption has the bytes that are absent here, and every other destination needs them. */
+    private ObjectVersion withBytes(ObjectVersion version) throws RequestException {
+        return destination.kind() == ReplicationDestination.Kind.WRITE_BACK
+                ? version
+                : parts.site().objects().lookup().withBytes(bucket, version);
     }
 
     /** The old store of an unversioned bucket must not keep an object that clients have deleted here. */

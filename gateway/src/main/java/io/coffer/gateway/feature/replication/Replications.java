@@ -20,6 +20,7 @@ import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.access.meter.Throttle;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.replication.link.CofferLink;
 import io.coffer.gateway.feature.replication.link.Comparison;
 import io.coffer.gateway.feature.replication.link.Link;
 import io.coffer.gateway.feature.replication.link.Site;
@@ -48,9 +49,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Sets, reports and runs the replication of buckets. The caller has authorised the sender. Thread-safe; blocks. */
 public final class Replications implements Measured {
-    /** The answers by which a store that is not a Coffer refuses the question of one. */
-    private static final Set<Integer> NOT_COFFER = Set.of(400, 403, 404, 405, 411, 412, 415, 501);
-
     private final ReplicationCounts counts = new ReplicationCounts();
     private final Site site;
     private final ChangeLogs logs;
@@ -198,7 +196,7 @@ public final class Replications implements Measured {
                 Link.to(site, bucket, coffer).check();
                 return coffer;
             } catch (RemoteException e) {
-                if (!NOT_COFFER.contains(e.status())) {
+                if (!CofferLink.isOfOtherStore(e)) {
                     throw e;
                 }
             }

@@ -31,12 +31,32 @@ import org.jspecify.annotations.Nullable;
 public final class BucketLister {
     private final MetadataService metadata;
 
+    private final AdoptedVersions adopted;
+
+    /** A lister of the versions that the bucket has, and of none of a store that it adopts. */
     public BucketLister(MetadataService metadata) {
+        this(metadata, new AdoptedVersions());
+    }
+
+    BucketLister(MetadataService metadata, AdoptedVersions adopted) {
+        this.adopted = adopted;
         this.metadata = metadata;
     }
 
     /** A page of current objects; parameters as in {@link ObjectQuery.ListObjects}. */
     public Page<ObjectVersion> objects(Bucket bucket, String prefix, String delimiter, String after, int limit)
+            throws RequestException {
+        return adopted.list(
+                bucket,
+                prefix,
+                delimiter,
+                after,
+                limit,
+                false,
+                () -> ownObjects(bucket, prefix, delimiter, after, limit));
+    }
+
+    private Page<ObjectVersion> ownObjects(Bucket bucket, String prefix, String delimiter, String after, int limit)
             throws RequestException {
         return pages(bucket, prefix, after, limit, ObjectVersion::key, asked -> {
             ObjectsPage page = metadata.query(
@@ -59,7 +79,14 @@ public final class BucketLister {
         if (afterVersion != null) {
             ObjectLookup.requireKnown(metadata, afterVersion);
         }
-        return versions(bucket, prefix, delimiter, after, afterVersion, limit, false);
+        return adopted.list(
+                bucket,
+                prefix,
+                delimiter,
+                after,
+                limit,
+                true,
+                () -> versions(bucket, prefix, delimiter, after, afterVersion, limit, false));
     }
 
     Page<ObjectVersion> versions(

@@ -142,6 +142,7 @@ public final class MultipartUploads {
 
     /** Makes an object of the named parts, which stay where they are. A repetition gives the same result as long as the object exists. */
     public CompleteReply complete(Completion completion) throws RequestException {
+        lookup.learn(completion.bucket(), completion.key());
         checkUndisturbed(completion);
         CompleteReply reply;
         try {

@@ -18,13 +18,22 @@ import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.tier.Restores;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Finds versions and uploads. This part of {@link ObjectService} needs nothing but the metadata. Thread-safe; blocks. */
 public final class ObjectLookup {
     private final MetadataService metadata;
 
+    private final AdoptedVersions adopted;
+
+    /** A lookup that knows only the versions that the bucket has, and none of a store that it adopts. */
     public ObjectLookup(MetadataService metadata) {
+        this(metadata, new AdoptedVersions());
+    }
+
+    ObjectLookup(MetadataService metadata, AdoptedVersions adopted) {
+        this.adopted = adopted;
         this.metadata = metadata;
     }
 
@@ -37,6 +46,42 @@ public final class ObjectLookup {
     ObjectReply locate(Bucket bucket, String key, VersionSelector version, Window window)
             throws RefusedException, RequestException {
         requireKnown(metadata, version);
+        if (adopted.learn(bucket, List.of(key)) && window instanceof Window.Part(int number)) {
+            ObjectVersion found = ask(bucket, key, version, Window.NONE).version();
+            if (found.provenance().absent() && found.parts() > 0) {
+                return adopted.part(bucket, found, number);
+            }
+        }
+        return ask(bucket, key, version, window);
+    }
+
+    /** Makes the bucket know the versions that an adopted store has of a key. */
+    void learn(Bucket bucket, String key) throws RequestException {
+        adopted.learn(bucket, List.of(key));
+    }
+
+    /** Returns a version with its bytes in this cluster, so that they can be shared. They may have to be copied from an adopted store first. */
+    public ObjectVersion withBytes(Bucket bucket, ObjectVersion version) throws RequestException {
+        if (!version.provenance().absent()) {
+            return version;
+        }
+        adopted.fill(bucket, version);
+        return require(bucket, version.key(), new VersionSelector.Exact(version.version()));
+    }
+
+    /** The same for a version that may be missing. */
+    void fetch(Bucket bucket, String key, VersionSelector version) throws RequestException {
+        try {
+            if (adopted.learn(bucket, List.of(key))) {
+                withBytes(bucket, ask(bucket, key, version, Window.NONE).version());
+            }
+        } catch (RefusedException e) {
+            // The command that needs the version reports that it is missing.
+        }
+    }
+
+    private ObjectReply ask(Bucket bucket, String key, VersionSelector version, Window window)
+            throws RefusedException, RequestException {
         return metadata.query(bucket, key, partition -> new ObjectQuery.GetObject(partition, key, version, window));
     }
 
@@ -72,6 +117,7 @@ public final class ObjectLookup {
     /** The parts of a multipart object whose numbers are above {@code after}. */
     public PartsPage parts(Bucket bucket, String key, VersionSelector version, int after, int limit)
             throws RequestException {
+        fetch(bucket, key, version);
         try {
             return metadata.query(
                     bucket, key, partition -> new UploadQuery.ListObjectParts(partition, key, version, after, limit));

@@ -59,6 +59,7 @@ public final class ObjectService {
     private final Appender appender;
     private final Copies copies;
     private final MultipartUploads uploads;
+    private final AdoptedVersions adopted = new AdoptedVersions();
     private final Replicas replicas;
     private final StoredVersions versions;
 
@@ -67,8 +68,8 @@ public final class ObjectService {
             MetadataService metadata, ObjectReader reader, ObjectWriter writer, Supplier<RandomGenerator> random) {
         this.metadata = metadata;
         this.reader = reader;
-        this.lookup = new ObjectLookup(metadata);
-        this.lister = new BucketLister(metadata);
+        this.lookup = new ObjectLookup(metadata, adopted);
+        this.lister = new BucketLister(metadata, adopted);
         this.checksums = new ChecksumRules(metadata);
         this.ingest = new BodyIngest(metadata, lookup, writer);
         this.appender = new Appender(metadata, lookup, ingest);
@@ -86,6 +87,11 @@ public final class ObjectService {
     /** Lists objects, versions and uploads. */
     public BucketLister list() {
         return lister;
+    }
+
+    /** Has requests fall through to the stores that buckets adopt. It is called once, before the first request. */
+    public void adoptThrough(OldStores stores) {
+        adopted.use(stores);
     }
 
     public Replicas replicas() {
@@ -139,12 +145,17 @@ public final class ObjectService {
      */
     public S3Response.Body open(Bucket bucket, String key, ObjectReply found, @Nullable DataKeys keys)
             throws RequestException {
-        return reader.body(bucket, key, found, keys);
+        return found.version().provenance().absent()
+                ? adopted.open(bucket, found.version(), found.offset(), found.length())
+                : reader.body(bucket, key, found, keys);
     }
 
     /** Opens a range of a version that was found earlier. */
     public S3Response.Body open(Bucket bucket, ObjectVersion version, long offset, long length, @Nullable DataKeys keys)
             throws RequestException {
+        if (version.provenance().absent()) {
+            return adopted.open(bucket, version, offset, length);
+        }
         String key = version.key();
         try {
             List<DataRun> runs = metadata.query(
@@ -172,6 +183,7 @@ public final class ObjectService {
         ChecksumAlgorithm named = body.expected().algorithm().orElse(null);
         checksums.requireStorable(named);
         ChecksumAlgorithm algorithm = named == null ? ChecksumAlgorithm.DEFAULT : named;
+        adopted.learn(object.bucket(), List.of(object.key()));
         ingest.checkEarly(object, length);
         try {
             return ingest.receive(
@@ -194,6 +206,7 @@ public final class ObjectService {
     public Committed<CompleteReply> append(NewObject object, IncomingBody body, AppendRules rules)
             throws RequestException, IOException {
         checksums.requireStorable(body.expected().algorithm().orElse(null));
+        lookup.fetch(object.bucket(), object.key(), VersionSelector.LATEST);
         return appender.append(object, body, rules);
     }
 
@@ -210,6 +223,7 @@ public final class ObjectService {
     public Copied<ObjectCopy, PutReply> copy(ObjectCopy copy, Replan<ObjectCopy> replan)
             throws RequestException, IOException {
         checksums.requireStorable(copy.algorithm());
+        adopted.learn(copy.target().bucket(), List.of(copy.target().key()));
         return copies.copy(copy, replan);
     }
 
@@ -261,7 +275,9 @@ public final class ObjectService {
         for (ComposeSource source : sources) {
             ObjectLookup.requireKnown(metadata, source.version());
             requireSamePartition(bucket, key, source.key());
+            lookup.fetch(bucket, source.key(), source.version());
         }
+        adopted.learn(bucket, List.of(key));
         try {
             return metadata.submit(
                     bucket,
@@ -289,6 +305,8 @@ public final class ObjectService {
     public PutReply rename(Rename rename) throws RequestException {
         Bucket bucket = rename.bucket();
         requireSamePartition(bucket, rename.key(), rename.source());
+        lookup.fetch(bucket, rename.source(), VersionSelector.LATEST);
+        adopted.learn(bucket, List.of(rename.key()));
         try {
             return metadata.submit(
                     bucket,
@@ -335,6 +353,7 @@ public final class ObjectService {
             @Nullable VersionCheck check)
             throws RequestException {
         ObjectLookup.requireKnown(metadata, target);
+        adopted.learn(bucket, List.of(key));
         try {
             return metadata.submit(
                     bucket, key, partition -> new ObjectCommand.ChangeVersion(partition, key, target, change));
@@ -349,6 +368,7 @@ public final class ObjectService {
     /** Deletes an object or a version. Deleting a missing one succeeds. */
     public DeleteReply delete(Bucket bucket, DeleteTarget target) throws RequestException {
         ObjectLookup.requireKnown(metadata, target.version());
+        adopted.learn(bucket, List.of(target.key()));
         try {
             DeleteReply reply = metadata.submit(
                     bucket,
@@ -381,6 +401,7 @@ public final class ObjectService {
                             MetadataService.partitionOf(bucket, targets.get(i).key()), _ -> new ArrayList<>())
                     .add(i);
         }
+        adopted.learn(bucket, targets.stream().map(DeleteTarget::key).distinct().toList());
         DeleteReply[] replies = new DeleteReply[targets.size()];
         for (List<Integer> indexes : byPartition.values()) {
             for (int from = 0; from < indexes.size(); from += DELETIONS_PER_COMMAND) {

@@ -32,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -66,13 +67,8 @@ public final class Replicas {
 
     /** Merges the description of a version, or stores a delete marker. Returns false if the version's bytes are needed. */
     public boolean offer(Bucket bucket, ObjectVersion version) throws RequestException {
-        return offer(bucket, version, "");
-    }
-
-    /** @param seenAs the name of the version's {@link SourceEntry} if it is new to an adoption */
-    public boolean offer(Bucket bucket, ObjectVersion version, String seenAs) throws RequestException {
         try {
-            submit(bucket, version, null, seenAs);
+            submit(bucket, version, null, false);
             return true;
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_VERSION) {
@@ -82,13 +78,36 @@ public final class Replicas {
         }
     }
 
-    private Reply submit(Bucket bucket, ObjectVersion version, @Nullable Payload payload, String seenAs)
+    /** Stores a version that an adoption has found, without its bytes. Nothing changes if it was seen before, or the adoption has ended. */
+    public void adopt(Bucket bucket, ObjectVersion version) throws RequestException {
+        try {
+            submit(bucket, version, null, true);
+        } catch (RefusedException e) {
+            if (e.refusal() != Refusal.NO_SUCH_ENTITY) {
+                throw refused(e);
+            }
+        }
+    }
+
+    /** Removes a version whose bytes will never arrive. */
+    public void dropAbsent(Bucket bucket, ObjectVersion version) throws RequestException {
+        try {
+            metadata.submit(
+                    bucket,
+                    version.key(),
+                    partition -> new ReplicaCommand.DropAbsent(partition, version.key(), version.version()));
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
+    private Reply submit(Bucket bucket, ObjectVersion version, @Nullable Payload payload, boolean adopts)
             throws RefusedException, RequestException {
         if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
             throw new RequestException(RequestError.UPGRADE_UNFINISHED);
         }
         return metadata.submit(
-                bucket, version.key(), partition -> new ReplicaCommand.PutReplica(partition, version, payload, seenAs));
+                bucket, version.key(), partition -> new ReplicaCommand.PutReplica(partition, version, payload, adopts));
     }
 
     private static RequestException refused(RefusedException e) {
@@ -112,7 +131,7 @@ public final class Replicas {
                         boolean keeps = version.checksum() != null
                                 || version.provenance().source() == Provenance.Source.COFFER;
                         ObjectVersion summed = keeps ? version : version.withContent(version.parts(), checksum);
-                        stored.commit(() -> submit(object.bucket(), summed, stored.payload(), ""));
+                        stored.commit(() -> submit(object.bucket(), summed, stored.payload(), false));
                     });
         } catch (RefusedException e) {
             present(object.bucket(), version, e);
@@ -228,18 +247,19 @@ public final class Replicas {
 
     /** @param given has an empty ETag if it is only a piece of an object without parts */
     public void putPart(NewPart part, ObjectPart given, Bytes bytes) throws RequestException, IOException {
+        putPart(part, given, bytes, () -> given.etag().isEmpty() ? PIECE_ETAG : given.etag());
+    }
+
+    /** @param etag is asked once the bytes have come */
+    public void putPart(NewPart part, ObjectPart given, Bytes bytes, Supplier<String> etag)
+            throws RequestException, IOException {
         try {
             receive(
                     ingest.admit(part, BodyIngest.Addition.of(bytes.body())),
                     bytes,
                     part.encryption(),
                     given.checksum(),
-                    (stored, _) -> ingest.commitPart(
-                            part,
-                            stored,
-                            given.etag().isEmpty() ? PIECE_ETAG : given.etag(),
-                            given.size(),
-                            given.checksum()));
+                    (stored, _) -> ingest.commitPart(part, stored, etag.get(), given.size(), given.checksum()));
         } catch (RefusedException e) {
             throw ObjectErrors.refused(
                     e, part.upload().key(), part.upload().id().toString());
@@ -253,7 +273,7 @@ public final class Replicas {
                 given.attributes().withEncryption(upload.attributes().encryption()),
                 given.provenance());
         try {
-            submit(bucket, version, new Payload.Assembled(upload.id(), parts), "");
+            submit(bucket, version, new Payload.Assembled(upload.id(), parts), false);
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.PRECONDITION_FAILED || e.refusal() == Refusal.INVALID_ARGUMENT) {
                 uploads.abort(bucket, version.key(), upload.id());

@@ -67,6 +67,7 @@ import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.feature.rate.RateLimits;
 import io.coffer.gateway.feature.rate.RateShares;
 import io.coffer.gateway.feature.replication.Replications;
+import io.coffer.gateway.feature.replication.adopt.Adoptions;
 import io.coffer.gateway.feature.replication.link.Site;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.usage.UsageReports;
@@ -288,6 +289,7 @@ abstract class AdminFixture {
                     new SecureRandom())),
             remotes,
             replications,
+            new Adoptions(replications, new ChangeLogs(metadata, new ClusterMapCache(metadata, clock), buckets)),
             tiers,
             () -> notReady,
             () -> copied,

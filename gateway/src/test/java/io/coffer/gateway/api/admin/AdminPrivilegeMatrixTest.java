@@ -270,6 +270,12 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FTAL      POST buckets/lab-data/replication/stop {}
             FOTAL     POST buckets/lab-data/replication/resync {}
             FOTAL     POST buckets/lab-data/replication/verify {}
+            FOR       GET adoptions
+            FOR       GET buckets/lab-data/adoption
+            F         PUT buckets/lab-data/adoption {'source':'r/old'}
+            FO        POST buckets/lab-data/adoption/prove
+            F         POST buckets/lab-data/adoption/finish
+            F         POST buckets/lab-data/adoption/abort {}
             FOR       GET tiers
             FOR       GET tier-backlog
             F         PUT tiers/T {}

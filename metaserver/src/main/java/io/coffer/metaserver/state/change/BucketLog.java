@@ -78,6 +78,10 @@ public final class BucketLog {
         }
     }
 
+    public static boolean hasConsumer(Reader rows, BucketId bucket, String consumer) {
+        return new BucketLog(rows, bucket).cursors.containsKey(consumer);
+    }
+
     /** The sequence of a new version of the bucket, from {@code least} on. In a {@link Subscription#lane}, no sequence is given out twice. */
     public static long nextVersion(Transaction tx, BucketId bucket, long least) {
         ChangeMessages.ChangeLogRow log = tx.get(ChangeRows.LOGS, ChangeRows.log(bucket));

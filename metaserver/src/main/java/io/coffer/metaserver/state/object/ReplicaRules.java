@@ -19,6 +19,7 @@ import io.coffer.common.metadata.replica.SourceEntry;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.bucket.Revisits;
+import io.coffer.metaserver.state.change.BucketLog;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.Keys;
@@ -70,6 +71,7 @@ public final class ReplicaRules {
                                 .logging(),
                         c);
             case ReplicaCommand.NoteReceipts c -> note(PartitionScope.enter(tx, stamp, c.partition()), c);
+            case ReplicaCommand.DropAbsent c -> drop(PartitionScope.enter(tx, stamp, c.partition(), c.key()), c);
             case ReplicaCommand.ForgetSeen(BucketId bucket) -> {
                 return forget(tx, bucket);
             }
@@ -81,8 +83,11 @@ public final class ReplicaRules {
         ObjectVersion given = c.version();
         check(scope, given);
         KeyVersions versions = new KeyVersions(scope, given.key());
-        if (!c.seenAs().isEmpty()) {
-            byte[] row = seen(scope.bucket(), new SourceEntry(given.key(), c.seenAs()));
+        if (c.adopts()) {
+            if (!BucketLog.hasConsumer(scope.tx(), scope.bucket(), SourceEntry.CONSUMER)) {
+                throw new RefusedException(Refusal.NO_SUCH_ENTITY, "adoption");
+            }
+            byte[] row = seen(scope.bucket(), SourceEntry.of(given));
             if (scope.tx().get(SEEN, row) == null) {
                 scope.tx().put(SEEN, row, adopt(scope, versions, c));
             }
@@ -150,7 +155,8 @@ public final class ReplicaRules {
             throws RefusedException {
         ObjectVersion given = c.version();
         StoredVersion own = find(versions, given);
-        if (own != null && own.etag().equals(given.etag())) {
+        if (own != null
+                && own.provenance().foreignId().equals(given.provenance().foreignId())) {
             return own.sequence();
         }
         StoredVersion newest = versions.newest();
@@ -235,10 +241,27 @@ public final class ReplicaRules {
                 versions.store(version.withProvenance(version.provenance().with(noted.receipt())));
             }
         }
+        boolean adopts =
+                !c.skipped().isEmpty() && BucketLog.hasConsumer(scope.tx(), scope.bucket(), SourceEntry.CONSUMER);
         for (SourceEntry entry : c.skipped()) {
-            if (scope.tx().get(SEEN, seen(scope.bucket(), entry)) == null) {
+            if (adopts && scope.tx().get(SEEN, seen(scope.bucket(), entry)) == null) {
                 scope.tx().put(SEEN, seen(scope.bucket(), entry), FindSeen.Seen.SKIPPED);
             }
+        }
+    }
+
+    private static void drop(PartitionScope scope, ReplicaCommand.DropAbsent c) throws RefusedException {
+        KeyVersions versions = new KeyVersions(scope, c.key());
+        StoredVersion version = versions.find(new VersionSelector.Exact(c.version()));
+        if (version != null && version.provenance().absent()) {
+            versions.remove(version.withAttributes(version.attributes().withLock(VersionLock.NONE)), false);
+            scope.tx()
+                    .delete(
+                            SEEN,
+                            seen(
+                                    scope.bucket(),
+                                    new SourceEntry(
+                                            c.key(), version.provenance().foreignId())));
         }
     }
 

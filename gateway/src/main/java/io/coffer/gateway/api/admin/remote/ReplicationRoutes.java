@@ -212,7 +212,7 @@ public final class ReplicationRoutes {
                         .isAllowed();
     }
 
-    private static String state(DestinationStatus status) {
+    static String state(DestinationStatus status) {
         if (!status.failure().isEmpty()) {
             return "interrupted";
         }

@@ -29,6 +29,7 @@ import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.feature.rate.RateLimits;
 import io.coffer.gateway.feature.rate.RateShares;
 import io.coffer.gateway.feature.replication.Replications;
+import io.coffer.gateway.feature.replication.adopt.Adoptions;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.usage.UsageReports;
 import io.coffer.gateway.feature.verify.Verifier;
@@ -96,6 +97,7 @@ public record AdminParts(
         BucketEvents events,
         Remotes remotes,
         Replications replications,
+        Adoptions adoptions,
         Tiers tiers,
         Supplier<Optional<String>> readiness,
         BooleanSupplier copied,

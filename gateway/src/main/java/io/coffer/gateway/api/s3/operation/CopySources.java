@@ -167,6 +167,6 @@ public final class CopySources {
                             RequestError.INVALID_REQUEST,
                             "The source of a copy request may not specifically refer to a delete marker by version id.");
         }
-        return version;
+        return lookup.withBytes(bucket, version);
     }
 }

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 public record CofferLink(Site site, Bucket bucket, ReplicationDestination destination, Peer peer) implements Link {
     @Override
     public Facts check() throws IOException, RequestException {
-        ReplicaBucket there = describe(ReplicaQuestion.getDefaultInstance());
+        ReplicaBucket there = describe(peer, ReplicaQuestion.getDefaultInstance());
         if (there.getIdentity().equals(site.identityOf(bucket))) {
             throw new RemoteException("the destination is the source bucket itself");
         }
@@ -59,7 +59,25 @@ public record CofferLink(Site site, Bucket bucket, ReplicationDestination destin
         return new Facts(there.getLane());
     }
 
-    private ReplicaBucket describe(ReplicaQuestion question) throws IOException, RequestException {
+    /** The {@link Site#identityOf identity} of a bucket of a Coffer; empty for that of any other store. */
+    public static String identityOf(ForeignBucket bucket) throws IOException, RequestException {
+        try {
+            return describe(Peer.remote(bucket.client(), bucket.name()), ReplicaQuestion.getDefaultInstance())
+                    .getIdentity();
+        } catch (RemoteException e) {
+            if (!isOfOtherStore(e)) {
+                throw e;
+            }
+            return "";
+        }
+    }
+
+    /** Whether this is the way in which a store that is not a Coffer refuses the question of one. */
+    public static boolean isOfOtherStore(RemoteException refusal) {
+        return Set.of(400, 403, 404, 405, 411, 412, 415, 501).contains(refusal.status());
+    }
+
+    private static ReplicaBucket describe(Peer peer, ReplicaQuestion question) throws IOException, RequestException {
         byte[] answer = Attempts.repeating(() -> peer.describe(question.toByteArray()));
         try {
             ReplicaBucket there = Messages.parse(ReplicaBucket.parser(), ByteBuffer.wrap(answer));
@@ -200,11 +218,13 @@ public record CofferLink(Site site, Bucket bucket, ReplicationDestination destin
         Comparison.Position from = comparison.position();
         List<ObjectVersion> here =
                 site.objects().versions().list(bucket, "", from.key(), from.version(), Comparison.PAGE);
-        ReplicaBucket listed = describe(ReplicaQuestion.newBuilder()
-                .setAfterKey(from.key())
-                .setAfterVersion(from.version())
-                .setLimit(Comparison.PAGE)
-                .build());
+        ReplicaBucket listed = describe(
+                peer,
+                ReplicaQuestion.newBuilder()
+                        .setAfterKey(from.key())
+                        .setAfterVersion(from.version())
+                        .setLimit(Comparison.PAGE)
+                        .build());
         TreeMap<Comparison.Position, ObjectVersion> ours = byPosition(here);
         TreeMap<Comparison.Position, ObjectVersion> theirs =
                 byPosition(Messages.map(listed.getVersionsList(), ObjectVersion::fromMessage));

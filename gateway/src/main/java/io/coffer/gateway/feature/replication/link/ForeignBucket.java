@@ -26,7 +26,7 @@ public record ForeignBucket(RemoteClient client, String name) {
 
     private static final int NOT_FOUND = 404;
 
-    static @Nullable String orNull(String versionId) {
+    public static @Nullable String orNull(String versionId) {
         return versionId.isEmpty() ? null : versionId;
     }
 

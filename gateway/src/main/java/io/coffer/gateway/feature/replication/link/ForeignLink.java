@@ -40,7 +40,7 @@ public record ForeignLink(Site site, Bucket bucket, ReplicationDestination desti
     private @Nullable String copyOf(ObjectVersion version) {
         if (destination.kind() == ReplicationDestination.Kind.WRITE_BACK
                 && version.provenance().source() == Provenance.Source.ADOPTION) {
-            return version.provenance().foreignId();
+            return SourceEntry.of(version).versionId();
         }
         Provenance.Receipt receipt = destination.receipt(version);
         return receipt == null ? null : receipt.copy();

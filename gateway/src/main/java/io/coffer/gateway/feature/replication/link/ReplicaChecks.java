@@ -90,18 +90,23 @@ public final class ReplicaChecks {
         return new AccessQuestion(sender, actions, sender.target(), bucket, versionId, change);
     }
 
-    /** Refuses a description that no client could have written. */
+    /** Refuses a description that no client could have written into a bucket with these switches. */
     public static void requireWellFormed(ObjectVersion version, Switches switches) throws RequestException {
         Keys.checkNew(version.key(), switches.get(Switch.KEY_NAMING));
-        ObjectAttributes attributes = version.attributes();
-        if (!attributes.tags().isEmpty()) {
+        if (!version.attributes().tags().isEmpty()) {
             switches.require(Switch.TAGGING);
-            TagSet.of(
-                    TagSet.Kind.OBJECT,
-                    attributes.tags().entrySet().stream()
-                            .map(tag -> new TagSet.Tag(tag.getKey(), tag.getValue()))
-                            .toList());
         }
+        requireWellFormed(version);
+    }
+
+    /** Refuses a description that no bucket can store. */
+    public static void requireWellFormed(ObjectVersion version) throws RequestException {
+        ObjectAttributes attributes = version.attributes();
+        TagSet.of(
+                TagSet.Kind.OBJECT,
+                attributes.tags().entrySet().stream()
+                        .map(tag -> new TagSet.Tag(tag.getKey(), tag.getValue()))
+                        .toList());
         UserMetadata.checkSize(attributes.userMetadata());
         Headers.Builder lines = new Headers.Builder();
         attributes.headers().forEach(lines::add);
@@ -116,7 +121,7 @@ public final class ReplicaChecks {
                         .allMatch(name -> name.matches("[!#$%&'*+.^_`|~0-9a-z-]+"))
                 && version.size() >= 0
                 && version.parts() >= 0
-                && version.provenance().foreignId().matches("[!-~]{0,1024}")
+                && version.provenance().foreignId().matches("[ -~]{0,1024}")
                 && (version.deleteMarker() || ETAG.matcher(version.etag()).matches());
         if (!wellFormed) {
             throw new RequestException(

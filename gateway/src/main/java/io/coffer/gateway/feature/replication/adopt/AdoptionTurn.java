@@ -1,0 +1,234 @@
+package io.coffer.gateway.feature.replication.adopt;
+
+import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.change.ChangeCursor;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.replica.FindSeen;
+import io.coffer.common.metadata.replica.SourceEntry;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.replication.link.Site;
+import io.coffer.gateway.feature.replication.transfer.Attempts;
+import io.coffer.gateway.feature.replication.transfer.Lanes;
+import io.coffer.gateway.feature.replication.transfer.Pace;
+import io.coffer.gateway.feature.replication.transfer.SetAside;
+import io.coffer.gateway.feature.replication.transfer.Transfers;
+import io.coffer.gateway.store.change.Turn;
+import io.coffer.gateway.store.remote.RemoteException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Continues the pass of an adoption, one page after the other, for as long as the gateway is to do so. Used once. */
+final class AdoptionTurn {
+    private static final Logger LOG = LoggerFactory.getLogger(AdoptionTurn.class);
+    private static final Duration RENEW = Duration.ofSeconds(2);
+
+    /** The pause between two passes is at least so long, and a multiple of the time of a pass that had nothing to copy. */
+    private static final Duration PAUSE = Duration.ofSeconds(30);
+
+    private static final int REST_FACTOR = 3;
+
+    private final Site site;
+    private final Turn turn;
+    private final Bucket bucket;
+    private final Adoption adoption;
+    private final Lanes lanes;
+    private AdoptionProgress progress = AdoptionProgress.NONE;
+    private AdoptionProgress.Pass pass;
+    private long renewedNanos = System.nanoTime();
+
+    AdoptionTurn(Site site, Turn turn, Bucket bucket, Adoption adoption, Lanes lanes) {
+        this.site = site;
+        this.turn = turn;
+        this.bucket = bucket;
+        this.adoption = adoption;
+        this.lanes = lanes;
+        pass = new AdoptionProgress.Pass(
+                adoption.askedMillis(),
+                adoption.stage() != Adoption.Stage.ADOPTING,
+                "",
+                0,
+                AdoptionProgress.Counts.NONE,
+                SetAside.NONE,
+                now());
+    }
+
+    /** Returns whether the adoption has ended, so that its subscription can go. */
+    boolean run() throws RefusedException, RequestException, InterruptedException {
+        ChangeCursor cursor = turn.advance(Long.MAX_VALUE, "");
+        if (cursor.wakeMillis() > now()) {
+            return false;
+        }
+        progress = AdoptionProgress.decode(turn.progress());
+        pass = Objects.requireNonNullElse(progress.current(), pass);
+        try (Transfers transfers = new Transfers(lanes)) {
+            boolean more = true;
+            while (more) {
+                if (pass.copying()) {
+                    more = copyPage(transfers);
+                } else {
+                    learnPage(transfers);
+                }
+                if (more) {
+                    save(new AdoptionProgress(pass, progress.last(), progress.listed() || pass.copying()), 0);
+                    if (!renew()) {
+                        return false;
+                    }
+                }
+            }
+        } catch (IOException | RequestException e) {
+            if (cursor.failures() == 0) {
+                LOG.warn(
+                        "the adoption of {} into bucket {} waits: {}",
+                        adoption.source(),
+                        bucket.qualifiedName(),
+                        Attempts.describe(e));
+            }
+            turn.advance(0, Attempts.describe(e));
+            return false;
+        }
+        long rest = pass.counts().copiedVersions() > 0 ? 0 : REST_FACTOR * (now() - pass.millis());
+        save(
+                new AdoptionProgress(null, pass.endedAt(now()), true),
+                pass.askedMillis() < adoption.askedMillis() ? 0 : Math.max(PAUSE.toMillis(), rest));
+        return adoption.stage() != Adoption.Stage.ADOPTING && pass.isProof();
+    }
+
+    private void save(AdoptionProgress next, long wakeAfterMillis) throws RefusedException, RequestException {
+        progress = next;
+        turn.note(Adoption.encode(progress), adoption.subscription().definition(), wakeAfterMillis);
+    }
+
+    /** Keeps the lease, and lets the entries of the change log go, which an adoption does not need. Returns whether to go on. */
+    private boolean renew() throws RefusedException, RequestException {
+        if (System.nanoTime() - renewedNanos < RENEW.toNanos()) {
+            return true;
+        }
+        renewedNanos = System.nanoTime();
+        turn.advance(Long.MAX_VALUE, "");
+        return turn.wanted().getAsBoolean();
+    }
+
+    private void finish(Transfers transfers)
+            throws IOException, RefusedException, RequestException, InterruptedException {
+        while (!transfers.isEmpty()) {
+            transfers.await(RENEW);
+            if (!renew()) {
+                throw new InterruptedException("the job is paused, or belongs to another gateway");
+            }
+        }
+    }
+
+    private void learnPage(Transfers transfers)
+            throws IOException, RefusedException, RequestException, InterruptedException {
+        OldBucket old = OldBucket.of(site, bucket, adoption);
+        if (pass.key().isEmpty()
+                && !adoption.versioned()
+                && Adoptions.versioningOf(old.foreign()) != Versioning.UNVERSIONED) {
+            throw new RemoteException(
+                    "the old bucket has got versioning since the adoption began; abort it and start again");
+        }
+        OldListing.Page page = old.list("", "", pass.key(), Query.MAX_PAGE).next();
+        Map<SourceEntry, Long> seen = old.seen(page.keys());
+        for (OldListing.Listed listed :
+                page.keys().stream().flatMap(List::stream).toList()) {
+            transfers.start(listed.entry().key(), 0, _ -> {
+                List<AdoptionProgress.Counts> counts = new ArrayList<>();
+                String cause = Attempts.causeOfFailure(
+                        () -> counts.add(learn(old, listed, seen.get(listed.entry()))), old::check);
+                return () -> pass = cause.isEmpty()
+                        ? pass.plus(counts.getFirst())
+                        : pass.plus(failure(listed.entry(), listed.sequence(), cause));
+            });
+        }
+        finish(transfers);
+        pass = page.last() == null ? pass.at(true, "", 0) : pass.at(false, page.last(), 0);
+    }
+
+    /** Makes sure that a version of the old bucket is known, and has the same size and ETag here. */
+    private AdoptionProgress.Counts learn(OldBucket old, OldListing.Listed listed, @Nullable Long seen)
+            throws IOException, RequestException {
+        Long sequence = seen;
+        if (sequence == null) {
+            old.learn(listed);
+            sequence = old.seen(List.of(List.of(listed))).get(listed.entry());
+        }
+        if (sequence == null) {
+            if (old.versionsOf(listed.entry().key()).stream()
+                    .anyMatch(one -> one.entry().equals(listed.entry()))) {
+                throw new RequestException(
+                        RequestError.NO_SUCH_VERSION, "The old store lists the version, but does not show it.");
+            }
+            return AdoptionProgress.Counts.NONE;
+        }
+        ObjectVersion here = sequence == FindSeen.Seen.SKIPPED
+                ? null
+                : site.objects()
+                        .versions()
+                        .find(bucket, listed.entry().key(), new VersionSelector.Exact(new VersionId(sequence)));
+        if (here == null) {
+            return new AdoptionProgress.Counts(0, 0, 1, 0, 0);
+        }
+        if (here.size() != listed.size()
+                || !here.etag().equals(listed.etag())
+                || here.deleteMarker() != listed.marker()) {
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST, "The old store now has another size or ETag for this version.");
+        }
+        return new AdoptionProgress.Counts(1, here.size(), 0, 0, 0);
+    }
+
+    /** Returns whether there are more pages. */
+    private boolean copyPage(Transfers transfers)
+            throws IOException, RefusedException, RequestException, InterruptedException {
+        List<ObjectVersion> page =
+                site.objects().versions().list(bucket, "", pass.key(), pass.version(), Query.MAX_PAGE);
+        for (ObjectVersion version : page) {
+            if (version.provenance().absent()) {
+                transfers.start(version.key(), version.size(), pace -> copy(version, pace));
+            }
+        }
+        finish(transfers);
+        if (!page.isEmpty()) {
+            pass = pass.at(true, page.getLast().key(), page.getLast().version().sequence());
+        }
+        return page.size() == Query.MAX_PAGE;
+    }
+
+    private Runnable copy(ObjectVersion version, Pace pace) throws IOException, RequestException {
+        if (adoption.stage() == Adoption.Stage.ABORTING) {
+            site.objects().replicas().dropAbsent(bucket, version);
+            return () -> {};
+        }
+        OldBucket old = OldBucket.of(site, bucket, adoption);
+        String cause = Attempts.causeOfFailure(
+                () -> {
+                    new Filling(old, version, pace).run();
+                    return version;
+                },
+                old::check);
+        return () -> pass = cause.isEmpty()
+                ? pass.plus(new AdoptionProgress.Counts(0, 0, 0, 1, version.size()))
+                : pass.plus(failure(SourceEntry.of(version), version.version().sequence(), cause));
+    }
+
+    private SetAside.Failure failure(SourceEntry entry, long sequence, String cause) {
+        return new SetAside.Failure(entry.key(), sequence, entry.versionId(), 0, now(), cause);
+    }
+
+    private long now() {
+        return site.metadata().idClock().millis();
+    }
+}

@@ -1,0 +1,285 @@
+package io.coffer.gateway.feature.replication.adopt;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.Scheduler;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.ObjectLock;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.change.ChangeCursor;
+import io.coffer.common.metadata.change.ChangeLogsReply;
+import io.coffer.common.metadata.change.Subscription;
+import io.coffer.common.metadata.replica.RemoteBucket;
+import io.coffer.common.metadata.replica.ReplicaCommand;
+import io.coffer.common.metadata.replica.ReplicationDestination;
+import io.coffer.common.metadata.replica.ReplicationRule;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.replication.DestinationStatus;
+import io.coffer.gateway.feature.replication.Replications;
+import io.coffer.gateway.feature.replication.link.CofferLink;
+import io.coffer.gateway.feature.replication.link.ForeignBucket;
+import io.coffer.gateway.feature.replication.link.Site;
+import io.coffer.gateway.store.change.ChangeDispatcher;
+import io.coffer.gateway.store.change.ChangeLogs;
+import io.coffer.gateway.store.change.Subscriptions;
+import io.coffer.gateway.store.change.Turn;
+import io.coffer.gateway.store.metadata.GatewayShare;
+import io.coffer.gateway.store.metadata.Refusals;
+import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.remote.RemoteException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Starts, reports, runs and ends the adoptions of buckets. The caller has authorised the sender. Thread-safe; blocks. */
+public final class Adoptions implements ChangeDispatcher.Consumers {
+    private final Site site;
+    private final Replications replications;
+    private final ChangeLogs logs;
+
+    /**
+     * @param failure the reason why the passes make no progress; empty while they do
+     * @param writeBack null if new writes do not go to the old store
+     */
+    public record Status(
+            Adoption adoption,
+            AdoptionProgress progress,
+            String failure,
+            @Nullable DestinationStatus writeBack) {
+        /** The last pass if it has begun since the operator's last request for one; otherwise null. */
+        public AdoptionProgress.@Nullable Pass answer() {
+            AdoptionProgress.Pass last = progress.last();
+            return last != null && last.askedMillis() == adoption.askedMillis() ? last : null;
+        }
+    }
+
+    public Adoptions(Replications replications, ChangeLogs logs) {
+        this.site = replications.site();
+        this.replications = replications;
+        this.logs = logs;
+    }
+
+    public Optional<Adoption> of(Bucket bucket) throws RequestException {
+        return Adoption.in(site.subscriptions().of(bucket).all());
+    }
+
+    AdoptionProgress progress(Bucket bucket, Adoption adoption) throws RequestException {
+        try {
+            return AdoptionProgress.decode(logs.progress(
+                    ChangeLogs.groupsOf(bucket).getFirst(),
+                    bucket.id(),
+                    adoption.subscription().consumer()));
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
+    public Optional<Status> status(Bucket bucket) throws RefusedException, RequestException {
+        Adoption adoption = of(bucket).orElse(null);
+        if (adoption == null) {
+            return Optional.empty();
+        }
+        return Optional.of(new Status(
+                adoption,
+                progress(bucket, adoption),
+                logs.of(bucket).stream()
+                        .flatMap(log -> log.consumers().stream())
+                        .map(ChangeLogsReply.Consumer::cursor)
+                        .filter(cursor -> includes(cursor.consumer()))
+                        .map(ChangeCursor::failure)
+                        .findFirst()
+                        .orElse(""),
+                replications.status(bucket).stream()
+                        .filter(one -> one.destination().kind() == ReplicationDestination.Kind.WRITE_BACK)
+                        .findFirst()
+                        .orElse(null)));
+    }
+
+    /**
+     * Begins to move a bucket of a remote into an empty bucket, which gets its versioning and its Object Lock. The error is InvalidRequest with the cause.
+     *
+     * @param writeBack whether new writes also go to the old store
+     */
+    public void start(Bucket bucket, RemoteBucket source, boolean writeBack) throws IOException, RequestException {
+        BucketService buckets = site.subscriptions().buckets();
+        buckets.requireVersion(KnownVersions.DISK_FAULTS);
+        require(of(bucket).isEmpty(), "The bucket is already adopting a store.");
+        require(
+                site.objects().versions().list(bucket, "", "", 0, 1).isEmpty(),
+                "The bucket must be empty, because its objects would hide those of the old store.");
+        require(
+                replications.of(bucket).destinations().stream()
+                        .noneMatch(one -> one.bucket().equals(source)),
+                "The bucket is replicated to " + source + ".");
+        ForeignBucket old = new ForeignBucket(site.remotes().client(source.remote()), source.bucket());
+        require(!site.identityOf(bucket).equals(CofferLink.identityOf(old)), "The old bucket is this bucket itself.");
+        Versioning versioning = versioningOf(old);
+        long now = site.metadata().idClock().millis();
+        Adoption adoption = new Adoption(
+                source.remote(),
+                source.bucket(),
+                versioning != Versioning.UNVERSIONED,
+                Adoption.Stage.ADOPTING,
+                now,
+                now);
+        new OldBucket(site, bucket, adoption, old).check();
+        require(
+                !writeBack || versioning == Versioning.ENABLED || bucket.versioning() != Versioning.ENABLED,
+                "The bucket has versioning and the old one has none, so a write to both would destroy versions that are not copied yet.");
+        if (versioning != Versioning.UNVERSIONED && bucket.versioning() != Versioning.ENABLED) {
+            buckets.set(bucket, new BucketSetting.Versions(versioning));
+        }
+        if (!bucket.settings().partition().lock().enabled() && hasLocks(old)) {
+            buckets.set(bucket, new BucketSetting.Locks(new ObjectLock(true, null)));
+        }
+        List<Subscription> added = new ArrayList<>(List.of(adoption.subscription()));
+        if (writeBack) {
+            added.add(new ReplicationDestination(
+                            source,
+                            ReplicationDestination.Kind.WRITE_BACK,
+                            new ReplicationDestination.Generation(now, false),
+                            "",
+                            List.of(ReplicationRule.ofAll("write-back", "")))
+                    .subscription(0));
+        }
+        site.subscriptions().change(bucket, before -> {
+            require(Adoption.in(before).isEmpty(), "The bucket is already adopting a store.");
+            return Subscriptions.replace(before, _ -> false, added);
+        });
+    }
+
+    /** A store that lacks versioning may lack the operation too. */
+    static Versioning versioningOf(ForeignBucket old) throws RemoteException {
+        try {
+            return switch (String.valueOf(old.client()
+                    .call(s3 -> s3.getBucketVersioning(b -> b.bucket(old.name())))
+                    .statusAsString())) {
+                case "Enabled" -> Versioning.ENABLED;
+                case "Suspended" -> Versioning.SUSPENDED;
+                default -> Versioning.UNVERSIONED;
+            };
+        } catch (RemoteException e) {
+            if (e.status() != RequestError.NOT_IMPLEMENTED.status()) {
+                throw e;
+            }
+            return Versioning.UNVERSIONED;
+        }
+    }
+
+    private static boolean hasLocks(ForeignBucket old) throws RemoteException {
+        try {
+            return old.client()
+                            .call(s3 -> s3.getObjectLockConfiguration(b -> b.bucket(old.name())))
+                            .objectLockConfiguration()
+                            .objectLockEnabled()
+                    != null;
+        } catch (RemoteException e) {
+            if (e.status() != RequestError.NOT_IMPLEMENTED.status()
+                    && e.status() != RequestError.NO_SUCH_KEY.status()) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /** Asks for a pass that begins after this call. */
+    public void prove(Bucket bucket) throws RequestException {
+        change(
+                bucket,
+                adoption -> adoption.with(
+                        adoption.stage(), Math.max(site.metadata().idClock().millis(), adoption.askedMillis() + 1)));
+    }
+
+    /** Ends an adoption after a proof. The old store gets no more writes, and is no longer asked. */
+    public void finish(Bucket bucket, Status status) throws RequestException {
+        AdoptionProgress.Pass answer = status.answer();
+        require(status.adoption().stage() == Adoption.Stage.ADOPTING, "The adoption is ending already.");
+        require(answer != null && answer.isProof(), "The last pass has not proved every object yet.");
+        change(bucket, adoption -> adoption.with(Adoption.Stage.FINISHING, adoption.askedMillis()));
+    }
+
+    /**
+     * Gives an adoption up. The bucket keeps what was copied or written.
+     *
+     * @param force whether the old store may lack some writes
+     */
+    public void abort(Bucket bucket, Status status, boolean force) throws RequestException {
+        require(
+                force || (status.writeBack() != null && status.writeBack().isCurrent()),
+                "The old store may lack writes that clients have made here. Stop the clients and wait for the write-back, or use force.");
+        change(bucket, adoption -> adoption.with(Adoption.Stage.ABORTING, adoption.askedMillis()));
+    }
+
+    private void change(Bucket bucket, UnaryOperator<Adoption> change) throws RequestException {
+        site.subscriptions().change(bucket, before -> {
+            Adoption next = change.apply(Adoption.in(before)
+                    .orElseThrow(() -> new RequestException(RequestError.INVALID_REQUEST, "The adoption has ended.")));
+            String writeBack = ReplicationDestination.CONSUMER_PREFIX + next.source();
+            return Subscriptions.replace(
+                    before,
+                    one -> includes(one.consumer())
+                            || (next.stage() != Adoption.Stage.ADOPTING
+                                    && one.consumer().equals(writeBack)),
+                    List.of(next.subscription()));
+        });
+    }
+
+    private static void require(boolean holds, String otherwise) throws RequestException {
+        if (!holds) {
+            throw new RequestException(RequestError.INVALID_REQUEST, otherwise);
+        }
+    }
+
+    public AutoCloseable start(Scheduler scheduler, NodeId self, GatewayShare.Source share) {
+        return new ChangeDispatcher(JobKind.ADOPTION, site.metadata(), logs, this, share, self).start(scheduler);
+    }
+
+    @Override
+    public boolean includes(String consumer) {
+        return Adoption.isConsumer(consumer);
+    }
+
+    @Override
+    public void takeTurn(Turn turn) throws RefusedException, RequestException, InterruptedException {
+        Bucket bucket = site.subscriptions().buckets().find(turn.bucket()).orElse(null);
+        Adoption adoption = bucket == null ? null : of(bucket).orElse(null);
+        if (bucket == null) {
+            forgetSeen(turn);
+            turn.giveUp();
+        } else if (adoption == null || !adoption.subscription().consumer().equals(turn.consumer())) {
+            site.subscriptions().buckets().settle(bucket);
+        } else if (new AdoptionTurn(site, turn, bucket, adoption, replications.lanes(adoption.remote())).run()) {
+            forgetSeen(turn);
+            site.subscriptions()
+                    .change(
+                            bucket,
+                            before -> Subscriptions.replace(
+                                    before, one -> one.consumer().equals(Adoption.ENDING_CONSUMER), List.of()));
+        }
+    }
+
+    private void forgetSeen(Turn turn) throws RefusedException, RequestException {
+        while (site.metadata()
+                        .submit(turn.group(), new ReplicaCommand.ForgetSeen(turn.bucket()))
+                        .count()
+                > 0) {
+            turn.advance(Long.MAX_VALUE, "");
+        }
+    }
+
+    /** A long adoption is not late, but one that a failure holds up is. */
+    @Override
+    public long oldestMillis(GroupId group, BucketId bucket, ChangeLogsReply.Consumer consumer, long nowMillis) {
+        ChangeCursor cursor = consumer.cursor();
+        return cursor.failure().isEmpty() || cursor.wakeMillis() <= 1 ? Long.MAX_VALUE : cursor.wakeMillis();
+    }
+}

@@ -1,0 +1,168 @@
+package io.coffer.gateway.feature.replication.adopt;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Provenance;
+import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.replica.SourceEntry;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ContentHeaders;
+import io.coffer.gateway.core.header.Keys;
+import io.coffer.gateway.core.header.StorageClasses;
+import io.coffer.gateway.core.header.UserMetadata;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.feature.replication.link.ForeignBucket;
+import io.coffer.gateway.feature.replication.link.ReplicaChecks;
+import io.coffer.gateway.feature.replication.link.Site;
+import io.coffer.gateway.store.remote.RemoteException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+
+/** The bucket of another store that one bucket adopts. Thread-safe; blocks. */
+record OldBucket(Site site, Bucket bucket, Adoption adoption, ForeignBucket foreign) {
+    private static final Pattern PARTS = Pattern.compile(".*-([1-9][0-9]{0,3}|10000)");
+    private static final Pattern RANGE = Pattern.compile("bytes ([0-9]{1,18})-([0-9]{1,18})/.*");
+
+    static OldBucket of(Site site, Bucket bucket, Adoption adoption) throws RemoteException, RequestException {
+        return new OldBucket(
+                site, bucket, adoption, new ForeignBucket(site.remotes().client(adoption.remote()), adoption.bucket()));
+    }
+
+    OldListing list(String prefix, String delimiter, String after, int limit) {
+        return new OldListing(foreign, adoption.versioned(), prefix, delimiter, after, limit);
+    }
+
+    List<OldListing.Listed> versionsOf(String key) throws RemoteException {
+        return OldListing.of(foreign, adoption.versioned(), key);
+    }
+
+    /** Throws unless the old store answers. */
+    OldListing.Page check() throws RemoteException {
+        return list("", "", "", 1).next();
+    }
+
+    Map<SourceEntry, Long> seen(List<List<OldListing.Listed>> keys) throws RequestException {
+        return site.objects()
+                .replicas()
+                .seen(
+                        bucket,
+                        keys.stream()
+                                .flatMap(List::stream)
+                                .map(OldListing.Listed::entry)
+                                .toList());
+    }
+
+    /** Stores a version with its metadata, and without its bytes. One that was replaced since it was listed is left to the next listing. */
+    void learn(OldListing.Listed listed) throws IOException, RequestException {
+        SourceEntry entry = listed.entry();
+        ObjectAttributes attributes = ObjectAttributes.EMPTY;
+        if (!listed.marker()) {
+            HeadObjectResponse head = foreign.head(entry.key(), entry.versionId());
+            if (head == null
+                    || (listed.isNull() && !ForeignBucket.unquoted(head.eTag()).equals(listed.etag()))) {
+                return;
+            }
+            if (head.metadata().getOrDefault(ForeignBucket.ORIGIN, "").startsWith(site.identityOf(bucket) + ":")) {
+                site.objects().replicas().note(bucket, List.of(), List.of(entry));
+                return;
+            }
+            attributes = attributes(entry, head);
+        }
+        Matcher parts = PARTS.matcher(listed.etag());
+        Provenance provenance =
+                Provenance.of(Provenance.Source.ADOPTION, entry.name()).withAbsent(!listed.marker());
+        ObjectVersion version = new ObjectVersion(
+                entry.key(),
+                provenance.id(listed.sequence()),
+                listed.isNull(),
+                false,
+                listed.marker(),
+                bucket.owner(),
+                listed.etag(),
+                listed.size(),
+                TimeUnit.MICROSECONDS.toMillis(listed.sequence()),
+                parts.matches() ? Integer.parseInt(parts.group(1)) : 0,
+                null,
+                attributes,
+                0,
+                provenance);
+        Keys.check(entry.key());
+        ReplicaChecks.requireWellFormed(version);
+        site.objects().replicas().adopt(bucket, version);
+    }
+
+    private ObjectAttributes attributes(SourceEntry entry, HeadObjectResponse head)
+            throws IOException, RequestException {
+        Headers.Builder lines = new Headers.Builder();
+        head.sdkHttpResponse().forEachHeader((name, values) -> values.forEach(value -> lines.add(name, value)));
+        Headers headers = lines.build()
+                .without(Set.of(StorageClasses.HEADER, UserMetadata.PREFIX + ForeignBucket.ORIGIN)::contains);
+        return new ObjectAttributes(
+                ContentHeaders.stored(headers),
+                UserMetadata.parse(headers),
+                foreign.tags(entry.key(), entry.versionId()),
+                ForeignBucket.lockOf(head),
+                null,
+                head.serverSideEncryptionAsString() == null ? null : Encryption.STORE_KEY);
+    }
+
+    InputStream open(ObjectVersion version, long offset, long length) throws RemoteException {
+        return foreign.open(
+                version.key(),
+                SourceEntry.of(version).versionId(),
+                version.nullVersion() ? version.etag() : null,
+                offset,
+                length);
+    }
+
+    /** The size of a part. A store that does not know parts answers with the whole size. */
+    long partSize(ObjectVersion version, int number) throws RemoteException {
+        return foreign.client()
+                .call(s3 -> s3.headObject(b -> b.bucket(foreign.name())
+                        .key(version.key())
+                        .versionId(ForeignBucket.orNull(SourceEntry.of(version).versionId()))
+                        .partNumber(number)))
+                .contentLength();
+    }
+
+    /** The range of a part, for which only a GET has a header in every store. */
+    Window.Range part(ObjectVersion version, int number) throws RemoteException {
+        String range = foreign.client().call(s3 -> {
+            var body = s3.getObject(b -> b.bucket(foreign.name())
+                    .key(version.key())
+                    .versionId(ForeignBucket.orNull(SourceEntry.of(version).versionId()))
+                    .partNumber(number));
+            body.abort();
+            return String.valueOf(body.response().contentRange());
+        });
+        Matcher bytes = RANGE.matcher(range);
+        if (!bytes.matches()) {
+            return new Window.Range(0, version.size());
+        }
+        long first = Long.parseLong(bytes.group(1));
+        return new Window.Range(first, Long.parseLong(bytes.group(2)) - first + 1);
+    }
+
+    /** Removes an absent version if a failure shows, and a listing confirms, that the old store no longer has it. */
+    boolean dropIfGone(ObjectVersion version, RemoteException failure) throws RemoteException, RequestException {
+        boolean gone = (failure.status() == RequestError.NO_SUCH_KEY.status()
+                        || failure.status() == RequestError.PRECONDITION_FAILED.status()
+                        || failure.status() == RequestError.INVALID_RANGE.status())
+                && versionsOf(version.key()).stream()
+                        .noneMatch(one -> one.entry().equals(SourceEntry.of(version)));
+        if (gone) {
+            site.objects().replicas().dropAbsent(bucket, version);
+        }
+        return gone;
+    }
+}
