@@ -137,6 +137,18 @@ tests:
         exp_samples:
           - {labels: '{alertname="CofferVaultTokenExpiring"}', value: 1}
 
+  - name: The other site of a pair is gone
+    interval: 1m
+    input_series:
+      - {series: 'coffer_pair_unreachable{job="coffer", instance="gw-1"}', values: 0 1x20}
+      - {series: 'coffer_pair_behind_seconds{job="coffer", instance="gw-1"}', values: 0+60x20}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="CofferPairUnreachable"}', value: 1}
+          - {labels: '{alertname="CofferPairBehind"}', value: 1}
+
   - name: An audit destination fails and loses records
     interval: 1m
     input_series:

@@ -164,6 +164,22 @@ groups:
           summary: 'The reports of an inventory have failed for six hours.'
           runbook: docs/operate/alerts.md#cofferinventoryfailing
 
+      - alert: CofferPairUnreachable
+        expr: max by (job) (coffer_pair_unreachable) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The other site of the pair does not answer.'
+          runbook: docs/operate/alerts.md#cofferpairunreachable
+
+      - alert: CofferPairBehind
+        expr: max by (job) (coffer_pair_behind_seconds) > 600
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Changes of identities or buckets have not reached the other site of the pair for ten minutes.'
+          runbook: docs/operate/alerts.md#cofferpairbehind
+
       - alert: CofferRequestsFailing
         expr: sum by (job) (rate(coffer_s3_requests_seconds_count{status="5xx"}[5m])) / sum by (job) (rate(coffer_s3_requests_seconds_count[5m])) > 0.01
         for: 10m

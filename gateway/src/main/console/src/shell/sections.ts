@@ -1,6 +1,7 @@
 import {
   Activity,
   Archive,
+  ArrowLeftRight,
   Building2,
   ChartLine,
   ChartPie,
@@ -142,6 +143,7 @@ const groups: SectionGroup[] = [
         needs: "ListRequests",
         page: lazy(() => import("../requests")),
       },
+      { path: "/pair", title: t.pair, icon: ArrowLeftRight, needs: "GetPair", page: lazy(() => import("../pair")) },
       { path: "/backups", title: t.backups, icon: Archive, needs: "GetBackup", page: lazy(() => import("../backups")) },
       { path: "/system", title: t.system, icon: Settings, needs: "GetUpgrade", page: lazy(() => import("../system")) },
     ],

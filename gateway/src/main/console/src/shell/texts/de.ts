@@ -26,6 +26,7 @@ export const de: typeof en = {
   tiers: "Tiering",
   protection: "Datensicherheit",
   requests: "Anfragen",
+  pair: "Zweiter Standort",
   backups: "Sicherungen",
   system: "System",
   navigation: "Navigation",

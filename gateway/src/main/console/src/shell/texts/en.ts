@@ -24,6 +24,7 @@ export const en = {
   tiers: "Tiering",
   protection: "Protection",
   requests: "Requests",
+  pair: "Second site",
   backups: "Backups",
   system: "System",
   navigation: "Navigation",

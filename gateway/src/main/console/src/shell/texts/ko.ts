@@ -26,6 +26,7 @@ export const ko: typeof en = {
   tiers: "계층화",
   protection: "데이터 보호",
   requests: "요청",
+  pair: "두 번째 사이트",
   backups: "백업",
   system: "시스템",
   navigation: "탐색",

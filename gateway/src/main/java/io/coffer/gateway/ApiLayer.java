@@ -22,6 +22,7 @@ import io.coffer.gateway.api.keystone.KeystoneService;
 import io.coffer.gateway.api.minio.MinioAdmin;
 import io.coffer.gateway.api.minio.MinioRequests;
 import io.coffer.gateway.api.minio.ServerInfo;
+import io.coffer.gateway.api.pair.PairService;
 import io.coffer.gateway.api.s3.HttpsOnly;
 import io.coffer.gateway.api.s3.S3Service;
 import io.coffer.gateway.api.s3.operation.Operation;
@@ -43,6 +44,7 @@ import io.coffer.gateway.feature.delivery.ObjectServer;
 import io.coffer.gateway.feature.delivery.PublicAddresses;
 import io.coffer.gateway.feature.inspect.RecentRequests;
 import io.coffer.gateway.feature.replication.link.ReplicaReceiver;
+import io.coffer.gateway.feature.replication.pair.PairedReplicas;
 import io.coffer.gateway.feature.website.AnonymousVisitors;
 import io.coffer.gateway.feature.website.SiteRules;
 import io.coffer.gateway.store.placement.UsableSpace;
@@ -95,7 +97,8 @@ final class ApiLayer {
         FrontEnd keystone = new KeystoneService(ids, access.identities, access.audit, parts.clock());
         FrontEnd sessionS3 = new SessionS3(s3, access.browsers);
 
-        s3Address = firstOf(challenges, sites, links, minio::answerHealth, httpsOnly(minio::answerAdmin, iamAndSts))
+        s3Address = firstOf(
+                        challenges, sites, links, minio::answerHealth, httpsOnly(minio::answerAdmin, pair(), iamAndSts))
                 .before(s3);
         sitesAddress = challenges.before(sites.withoutS3());
         adminAddress = firstOf(challenges, iamAndSts, new ConsoleFiles("/console"), sessionS3, keystone)
@@ -209,6 +212,18 @@ final class ApiLayer {
         return new MinioRequests(admin, admin::isOfNoBucket, access.hosts, parts.readiness());
     }
 
+    private PairService pair() {
+        Authenticator authenticator = new Authenticator(settings.auth().ofAdmin(List.of("s3")), access.credentials);
+        return new PairService(
+                ids,
+                authenticator,
+                access.identities,
+                features.pairs.answers(),
+                new PairedReplicas(features.pairs, features.replications.site(), store.buckets),
+                access.audit,
+                parts.clock());
+    }
+
     private QueryService iamAndSts() {
         Authenticator authenticator =
                 new Authenticator(settings.auth().ofAdmin(QueryService.SIGNING_SERVICES), access.credentials);
@@ -268,6 +283,7 @@ final class ApiLayer {
                 features.replications,
                 features.adoptions,
                 store.tiers,
+                features.pairs,
                 parts.readiness(),
                 parts.copied(),
                 parts.metrics(),

@@ -27,6 +27,8 @@ import io.coffer.gateway.feature.replication.Replications;
 import io.coffer.gateway.feature.replication.adopt.Adoptions;
 import io.coffer.gateway.feature.replication.adopt.FallThrough;
 import io.coffer.gateway.feature.replication.link.Site;
+import io.coffer.gateway.feature.replication.pair.Pairs;
+import io.coffer.gateway.feature.replication.pair.ReplicatedObjects;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.usage.StorageSampler;
 import io.coffer.gateway.feature.usage.TrafficRecorder;
@@ -64,6 +66,7 @@ final class FeatureLayer {
     final BucketEvents events;
     final Replications replications;
     final Adoptions adoptions;
+    final Pairs pairs;
 
     FeatureLayer(Gateway.Settings settings, Gateway.Parts parts, StoreLayer store, AccessLayer access) {
         InstantSource clock = parts.clock();
@@ -157,6 +160,17 @@ final class FeatureLayer {
                 store.documents,
                 parts.sealer().sealer(),
                 parts.outbound(),
+                clock,
+                parts.secrets()));
+        pairs = new Pairs(new Pairs.Parts(
+                metadata,
+                store.bucketService,
+                store.keys,
+                store.remotes,
+                access.accounts,
+                parts.sealer(),
+                access.profiles,
+                new ReplicatedObjects(replications, new ChangeLogs(metadata, store.maps, store.bucketService)),
                 clock,
                 parts.secrets()));
     }

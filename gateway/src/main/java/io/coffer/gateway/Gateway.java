@@ -159,6 +159,7 @@ public final class Gateway implements Measured {
                         features.quotaSurvey,
                         features.events,
                         features.replications,
+                        features.pairs,
                         api.s3)
                 .forEach(metrics::include);
         metrics.include(access.overload, "queue", "overload");
@@ -262,6 +263,7 @@ public final class Gateway implements Measured {
         jobs.add(features.health.hardware().job());
         features.alarmDelivery.job().ifPresent(jobs::add);
         jobs.add(features.quotaSurvey.job(share));
+        jobs.add(features.pairs.job(share));
         jobs.add(features.verifier.background().job(share));
         access.federation.job(share).ifPresent(jobs::add);
         // Without a root key nothing can be unwrapped, so other gateways do the rewraps.

@@ -65,6 +65,7 @@ final class ArchitectureTest {
             "health uses domain",
             "health uses durability",
             "health uses history",
+            "replication uses delivery", // A pair copies the links of buckets.
             "website uses delivery");
 
     /** What each name in the table's last column stands for: packages ({@code ..} at the end) and single classes. */

@@ -66,6 +66,11 @@ public enum JobKind {
     ORPHAN_SCAN(
             Ownership.LEADER, Pause.ALLOWED, "disks", "Scans all disks for orphan chunks, and deletes or holds them."),
     PACKING(Ownership.SHARE, Pause.ALLOWED, "", "Packs small objects into erasure-coded extents."),
+    PAIRING(
+            Ownership.SHARE,
+            Pause.REFUSED,
+            "",
+            "Sends identities and the settings of buckets to the other site of a pair."),
     PART_RELEASE(Ownership.LEADER, Pause.ALLOWED, "", "Releases the parts of deleted objects and aborted uploads."),
     RATE_LIMITS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Follows the changes of rate limits."),
     RATE_SHARES(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Divides the rate limits in use among the gateways."),

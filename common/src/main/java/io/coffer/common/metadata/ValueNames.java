@@ -40,6 +40,9 @@ public final class ValueNames {
     public static final String REMOTES = listed("remotes");
     public static final String STORAGE_CLASSES = listed("storage-classes");
     public static final String TIER_STATES = listed("tier-states");
+    public static final String PAIR = listed("pair");
+    public static final String PAIR_PROGRESS = listed("pair-progress");
+    public static final String PAIR_LEDGER = listed("pair-ledger/");
     public static final String BRANDING = listed("branding");
     public static final String DECLARED_STATE = listed("declared-state");
     public static final String PRICES = listed("prices");

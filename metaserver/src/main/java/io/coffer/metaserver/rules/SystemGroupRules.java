@@ -12,6 +12,7 @@ import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.identity.IdentityCommand;
+import io.coffer.common.metadata.identity.Subjects;
 import io.coffer.common.metadata.quota.QuotaCommand;
 import io.coffer.common.metadata.rate.SetRates;
 import io.coffer.common.metadata.rewrite.ConversionCommand;
@@ -19,6 +20,7 @@ import io.coffer.common.metadata.usage.UsageCommand;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.account.AccountIndexes;
 import io.coffer.metaserver.state.account.AccountRules;
+import io.coffer.metaserver.state.account.ChangeLog;
 import io.coffer.metaserver.state.bucket.BucketRules;
 import io.coffer.metaserver.state.bucket.ConversionRules;
 import io.coffer.metaserver.state.bucket.ProtectionRules;
@@ -45,6 +47,11 @@ public final class SystemGroupRules implements GroupRules {
         UsageRules.prepareFor(tx, stamp, command);
         return switch (command) {
             case ClusterCommand.RaiseClusterVersion c -> AccountIndexes.raiseVersion(tx, c.version());
+            case ClusterCommand.SetDocument c -> {
+                Reply stored = ClusterRules.apply(tx, stamp, c);
+                Subjects.ofValue(c.name()).ifPresent(subject -> ChangeLog.noteIfPaired(tx, subject));
+                yield stored;
+            }
             case ClusterCommand<?> c -> ClusterRules.apply(tx, stamp, c);
             case AccountCommand<?> c -> AccountRules.apply(tx, stamp, c);
             case IdentityCommand c -> IdentityRules.apply(tx, stamp, c);

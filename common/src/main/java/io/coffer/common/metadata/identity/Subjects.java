@@ -2,6 +2,8 @@ package io.coffer.common.metadata.identity;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.ValueNames;
+import java.util.Optional;
 
 /** How the log of identity changes names what was changed. Gateways forget what they know of such a subject. */
 public final class Subjects {
@@ -10,6 +12,11 @@ public final class Subjects {
     public static final char ACCOUNT = 'a';
     public static final char TENANT = 't';
     public static final char BUCKET = 'b';
+
+    // These three are in the log only while the cluster is paired.
+    public static final char NAMED_BUCKET = 'n';
+    public static final char PROFILES = 'p';
+    public static final char MASTER_KEYS = 'm';
 
     private Subjects() {}
 
@@ -29,7 +36,26 @@ public final class Subjects {
         return TENANT + name;
     }
 
-    /** A bucket is in the log only for a change of its rate limits. */
+    public static String ofNamedBucket(AccountId owner, String qualifiedName) {
+        return NAMED_BUCKET + owner.value() + ':' + qualifiedName;
+    }
+
+    /** The subject that a named value belongs to; empty if a paired cluster does not pass it on. */
+    public static Optional<String> ofValue(String name) {
+        int slash = name.indexOf('/');
+        if (name.startsWith("account-") && slash > 0) {
+            return Optional.of(ACCOUNT + name.substring(slash + 1));
+        }
+        if (name.startsWith(ValueNames.TENANT_SWITCHES) && name.lastIndexOf('/') > slash) {
+            return Optional.of(ofTenant(name.substring(slash + 1, name.lastIndexOf('/'))));
+        }
+        if (name.equals(ValueNames.KEY_STORE) || name.equals(ValueNames.KEY_USERS)) {
+            return Optional.of(String.valueOf(MASTER_KEYS));
+        }
+        return name.equals(ValueNames.PROFILES) ? Optional.of(String.valueOf(PROFILES)) : Optional.empty();
+    }
+
+    /** A bucket is in the log under its id only for a change of its rate limits. */
     public static String ofBucket(BucketId bucket) {
         return BUCKET + Long.toString(bucket.value());
     }

@@ -47,6 +47,7 @@ public final class AdminClient implements AutoCloseable {
     private final String sessionToken;
     private final InstantSource clock;
     private final PooledClient http;
+    private Duration timeout = TIMEOUT;
 
     public AdminClient(URI server, String accessKey, String secretKey, Trust trust, InstantSource clock) {
         this(server, new AdminCredentials(accessKey, secretKey, ""), trust, clock);
@@ -63,6 +64,11 @@ public final class AdminClient implements AutoCloseable {
 
     public JsonNode get(String... path) throws AdminFailure {
         return require(call("GET", path(path), QueryParameters.EMPTY, ""));
+    }
+
+    /** Waits longer for the answers to the following calls. */
+    void waitUpTo(Duration patience) {
+        timeout = patience;
     }
 
     /** A GET with parameters. */
@@ -195,7 +201,7 @@ public final class AdminClient implements AutoCloseable {
 
     private <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> body) throws AdminFailure {
         try {
-            return http.send(request, body, TIMEOUT);
+            return http.send(request, body, timeout);
         } catch (ConnectException e) {
             throw unreachable("nothing answers there");
         } catch (HttpTimeoutException e) {

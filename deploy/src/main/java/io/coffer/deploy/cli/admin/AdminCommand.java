@@ -85,6 +85,7 @@ public final class AdminCommand implements Callable<Integer> {
             PriceCommand.class,
             TokenCommand.class,
             VolumeCommand.class,
+            PairCommand.class,
             RepairCommand.class,
             RebalanceCommand.class,
             UpgradeCommand.class,

@@ -8,17 +8,17 @@ import java.util.TreeMap;
  * The operator's own profiles, by name. A retired profile stays in it, because levels may still refer to it. It is stored as lines of
  * {@code NAME VERSION}, with {@code retired} behind those that are.
  */
-record Catalog(Map<String, Entry> entries) {
+public record Catalog(Map<String, Entry> entries) {
     private static final String RETIRED = "retired";
 
     /** @param version the newest one */
-    record Entry(int version, boolean retired) {}
+    public record Entry(int version, boolean retired) {}
 
-    Catalog {
+    public Catalog {
         entries = Collections.unmodifiableMap(new TreeMap<>(entries));
     }
 
-    static Catalog ofLines(String lines) {
+    public static Catalog ofLines(String lines) {
         Map<String, Entry> entries = new TreeMap<>();
         lines.lines()
                 .map(line -> line.split(" ", -1))
@@ -27,7 +27,7 @@ record Catalog(Map<String, Entry> entries) {
         return new Catalog(entries);
     }
 
-    String toLines() {
+    public String toLines() {
         StringBuilder lines = new StringBuilder();
         entries.forEach((name, entry) -> lines.append(name)
                 .append(' ')
@@ -37,7 +37,7 @@ record Catalog(Map<String, Entry> entries) {
         return lines.toString();
     }
 
-    Catalog with(String name, Entry entry) {
+    public Catalog with(String name, Entry entry) {
         Map<String, Entry> changed = new TreeMap<>(entries);
         changed.put(name, entry);
         return new Catalog(changed);

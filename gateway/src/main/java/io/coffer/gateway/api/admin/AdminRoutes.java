@@ -9,6 +9,7 @@ import io.coffer.gateway.api.admin.inspect.InspectionRoutes;
 import io.coffer.gateway.api.admin.inspect.SupportRoutes;
 import io.coffer.gateway.api.admin.inventory.InventoryRoutes;
 import io.coffer.gateway.api.admin.monitoring.MonitoringRoutes;
+import io.coffer.gateway.api.admin.pair.PairRoutes;
 import io.coffer.gateway.api.admin.price.PriceRoutes;
 import io.coffer.gateway.api.admin.profile.ProfileRoutes;
 import io.coffer.gateway.api.admin.quota.QuotaRoutes;
@@ -52,6 +53,7 @@ final class AdminRoutes {
         routes.addAll(ReplicationRoutes.of(parts, reach));
         routes.addAll(AdoptionRoutes.of(parts, reach));
         routes.addAll(TierRoutes.of(parts, reach));
+        routes.addAll(PairRoutes.of(parts));
         routes.addAll(InspectionRoutes.of(parts, reach));
         routes.addAll(SupportRoutes.of(parts, routes));
         routes.addAll(ClusterRoutes.of(parts));

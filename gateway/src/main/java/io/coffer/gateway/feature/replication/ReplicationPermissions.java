@@ -27,6 +27,10 @@ public final class ReplicationPermissions {
     /** AccessDenied unless the sender of a request may give a bucket these rules. */
     public static void require(Site site, Request request, Bucket bucket, RemoteBucket to, List<ReplicationRule> rules)
             throws RequestException {
+        if (to.isPaired()) {
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST, "The replication to the other site of a pair cannot be configured.");
+        }
         Switches switches = site.switches().ofBucket(bucket);
         if (switches.get(Switch.ACCESS_MODE) != Choices.AccessMode.NORMAL) {
             throw new RequestException(

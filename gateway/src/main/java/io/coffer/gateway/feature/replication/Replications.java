@@ -82,10 +82,10 @@ public final class Replications implements Measured {
         return site.subscriptions().of(bucket).replication();
     }
 
-    /** Replaces the whole configuration. See {@link #set}. */
+    /** Replaces the whole configuration, except for the rule of a pair. See {@link #set}. */
     public void replace(Bucket bucket, String role, Map<RemoteBucket, List<ReplicationRule>> rules)
             throws RequestException {
-        change(bucket, role, rules, _ -> true);
+        change(bucket, role, rules, to -> !to.isPaired());
     }
 
     /**

@@ -42,7 +42,7 @@ public enum BuiltInKey {
         return alias.startsWith("alias/aws/") || alias.startsWith("alias/coffer/");
     }
 
-    static boolean isOne(MasterKey key) {
+    public static boolean isOne(MasterKey key) {
         return reserves(key.alias());
     }
 }

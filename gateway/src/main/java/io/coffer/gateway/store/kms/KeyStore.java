@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -240,6 +241,21 @@ public final class KeyStore {
             return with(keys, made);
         });
         return made;
+    }
+
+    /** Makes the counterpart of another cluster's key, with new key material. The function adds the given versions to its definition. */
+    public void createLike(UUID id, Function<List<MasterKey.Version>, MasterKey> definition)
+            throws RequestException, KeyStoreException {
+        MasterKey made = definition.apply(List.of(version(id, 1, clock.millis())));
+        document.change(keys -> {
+            if (BuiltInKey.isOne(made)
+                    || keys.stream()
+                            .anyMatch(key -> key.id().equals(id)
+                                    || (!key.alias().isEmpty() && key.alias().equals(made.alias())))) {
+                throw new KeyStoreException(Reason.ALIAS_EXISTS, "there is another key with the name " + made.alias());
+            }
+            return with(keys, made);
+        });
     }
 
     private MasterKey make(AccountId account, String alias, String description, KeyUsers users)

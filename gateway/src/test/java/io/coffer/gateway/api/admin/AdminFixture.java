@@ -69,6 +69,7 @@ import io.coffer.gateway.feature.rate.RateShares;
 import io.coffer.gateway.feature.replication.Replications;
 import io.coffer.gateway.feature.replication.adopt.Adoptions;
 import io.coffer.gateway.feature.replication.link.Site;
+import io.coffer.gateway.feature.replication.pair.Pairs;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.usage.UsageReports;
 import io.coffer.gateway.feature.verify.Verifier;
@@ -291,6 +292,17 @@ abstract class AdminFixture {
             replications,
             new Adoptions(replications, new ChangeLogs(metadata, new ClusterMapCache(metadata, clock), buckets)),
             tiers,
+            new Pairs(new Pairs.Parts(
+                    metadata,
+                    new BucketService(metadata, new BucketCache(metadata, clock)),
+                    masterKeys,
+                    remotes,
+                    accounts,
+                    sealer,
+                    profiles,
+                    null, // No test here has a second site.
+                    clock,
+                    new SecureRandom())),
             () -> notReady,
             () -> copied,
             () -> "coffer_up 1\n",

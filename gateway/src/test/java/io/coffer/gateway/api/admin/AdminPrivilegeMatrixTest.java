@@ -288,6 +288,10 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             F         PUT remotes/r {}
             F         DELETE remotes/r
             FO        POST remotes/r/test
+            FOR       GET pair
+            F         PUT pair {}
+            FO        POST pair/verify
+            F         DELETE pair
             FOR       GET events
             F         PUT events {'maxBytes':1}
             FORTAL    GET buckets/lab-data/events

@@ -57,6 +57,7 @@ public final class AccountRules {
         AccountIndexes.add(tx, stored);
         tx.put(AccountRows.ACCOUNT_INDEX, AccountRows.accountByName(c.name()), c.id());
         tx.put(AccountRows.ACCOUNT_INDEX, AccountRows.accountByCanonicalId(c.canonicalId()), c.id());
+        ChangeLog.noteIfPaired(tx, Subjects.ofAccount(c.id()));
         return new AccountReply(account);
     }
 

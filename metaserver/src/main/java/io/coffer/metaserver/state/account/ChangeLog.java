@@ -1,7 +1,10 @@
 package io.coffer.metaserver.state.account;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.metadata.identity.IdentityChangesReply;
+import io.coffer.metaserver.state.cluster.ClusterRows;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.Keys;
@@ -35,6 +38,14 @@ public final class ChangeLog {
         tx.put(SUBJECTS, row(revision), subject);
         if (revision > KEPT) {
             tx.delete(SUBJECTS, row(revision - KEPT));
+        }
+    }
+
+    /** Notes a change that no gateway has cached, and that only the other site of a pair needs to hear of. */
+    public static void noteIfPaired(Transaction tx, String subject) {
+        DocumentReply pairing = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.PAIR));
+        if (pairing != null && pairing.value().hasRemaining()) {
+            note(tx, subject);
         }
     }
 

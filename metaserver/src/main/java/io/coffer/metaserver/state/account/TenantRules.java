@@ -38,6 +38,7 @@ public final class TenantRules {
         RateRows.delete(tx, Subjects.ofTenant(name));
         Ledgers.delete(tx, new QuotaHolder.OfTenant(name));
         tx.delete(AccountRows.TENANTS, AccountRows.tenant(name));
+        ChangeLog.noteIfPaired(tx, Subjects.ofTenant(name));
     }
 
     /** @param tenant empty for none */

@@ -25,6 +25,7 @@ import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.account.AccountRules;
+import io.coffer.metaserver.state.account.ChangeLog;
 import io.coffer.metaserver.state.account.RateRows;
 import io.coffer.metaserver.state.account.StoredAccount;
 import io.coffer.metaserver.state.cluster.Allocators;
@@ -234,11 +235,17 @@ public final class BucketRules {
         tx.delete(BucketRows.BUCKET_INDEX, BucketRows.bucketById(bucket.id()));
         tx.delete(BucketRows.BUCKET_INDEX, BucketRows.bucketOf(bucket.owner(), stored.foldedName()));
         AccountRules.countBuckets(tx, bucket.owner(), -1);
+        noteChange(tx, bucket);
         return Reply.DONE;
     }
 
     static void put(Transaction tx, StoredBucket bucket) {
         tx.put(BucketRows.BUCKETS, BucketRows.bucketByName(bucket.foldedName()), bucket);
+        noteChange(tx, bucket.bucket());
+    }
+
+    private static void noteChange(Transaction tx, Bucket bucket) {
+        ChangeLog.noteIfPaired(tx, Subjects.ofNamedBucket(bucket.owner(), bucket.qualifiedName()));
     }
 
     static StoredBucket require(Reader tx, BucketId id) throws RefusedException {

@@ -62,6 +62,8 @@ final class EntityRules {
                 entity.withInfo(entity.info().withRevision(revision + 1)));
         if (old != null) {
             ChangeLog.note(tx, Subjects.ofEntity(entity.id()));
+        } else {
+            ChangeLog.noteIfPaired(tx, Subjects.ofEntity(entity.id()));
         }
     }
 

@@ -6,6 +6,7 @@ import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.text.SavedText;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -24,6 +25,7 @@ import io.coffer.gateway.store.remote.Remotes;
 import io.coffer.gateway.store.tier.ClassCatalog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The routes for remotes. A remote may be in a private network and receives the data of buckets, so only FULL operators set one. */
 public final class RemoteRoutes {
@@ -113,6 +115,11 @@ public final class RemoteRoutes {
 
     private void put(AdminRequest request) throws AdminException, RefusedException, RequestException {
         String name = request.path("remote");
+        if (name.equals(RemoteBucket.PAIR)
+                && Stream.of("endpoint", "accessKey", "secretKey", "virtualHosts", "accounts")
+                        .anyMatch(request::has)) {
+            throw ofPair();
+        }
         Remote before = remotes.all().stream()
                 .filter(remote -> remote.name().equals(name))
                 .findFirst()
@@ -156,6 +163,9 @@ public final class RemoteRoutes {
 
     private void remove(AdminRequest request) throws AdminException, RefusedException, RequestException {
         String name = existing(request).name();
+        if (name.equals(RemoteBucket.PAIR)) {
+            throw ofPair();
+        }
         for (StorageClass defined : classes.all()) {
             if (defined.tier() != null && defined.tier().remote().equals(name)) {
                 throw new AdminException(
@@ -166,6 +176,11 @@ public final class RemoteRoutes {
             }
         }
         remotes.remove(name);
+    }
+
+    private static AdminException ofPair() {
+        return AdminException.invalid(
+                "the remote 'pair' belongs to 'coffer admin pair', and only its bandwidth, region and certificates can be set");
     }
 
     private void test(Remote remote) throws AdminException {

@@ -30,6 +30,7 @@ import io.coffer.gateway.feature.rate.RateLimits;
 import io.coffer.gateway.feature.rate.RateShares;
 import io.coffer.gateway.feature.replication.Replications;
 import io.coffer.gateway.feature.replication.adopt.Adoptions;
+import io.coffer.gateway.feature.replication.pair.Pairs;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.usage.UsageReports;
 import io.coffer.gateway.feature.verify.Verifier;
@@ -99,6 +100,7 @@ public record AdminParts(
         Replications replications,
         Adoptions adoptions,
         Tiers tiers,
+        Pairs pairs,
         Supplier<Optional<String>> readiness,
         BooleanSupplier copied,
         Supplier<String> metrics,

@@ -127,6 +127,10 @@ public record CofferLink(Site site, Bucket bucket, ReplicationDestination destin
         if (encryption != null && encryption.method() == Encryption.Method.MANAGED_KEY) {
             String key =
                     options.kmsKey().isEmpty() ? site.encryption().portableName(encryption.key()) : options.kmsKey();
+            if (destination.bucket().isPaired() && key.startsWith("arn:")) {
+                // The id is the same at both sites, but the ARN of a root account's key is not.
+                key = key.substring(key.lastIndexOf('/') + 1);
+            }
             encryption = new Encryption(
                     encryption.method(), key, encryption.context(), encryption.bucketKey(), encryption.keyCheck());
         }
@@ -137,7 +141,8 @@ public record CofferLink(Site site, Bucket bucket, ReplicationDestination destin
                                 version.attributes().withHeaders(headers).withEncryption(encryption),
                                 provenance)
                         .toMessage())
-                .setKeyRequired(!options.kmsKey().isEmpty())
+                .setKeyRequired(
+                        !options.kmsKey().isEmpty() || destination.bucket().isPaired())
                 .build();
     }
 

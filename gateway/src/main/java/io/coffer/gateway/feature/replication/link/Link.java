@@ -38,6 +38,14 @@ public interface Link {
             return new CofferLink(site, bucket, destination, Peer.local(site, ownBucket(site, bucket, to.bucket())));
         }
         RemoteClient client = site.remotes().client(to.remote());
+        if (to.isPaired()) {
+            if (destination.kind() != ReplicationDestination.Kind.COFFER
+                    || !to.bucket().equals(bucket.name())) {
+                throw new RemoteException(
+                        "the other site of the pair takes only replicas of its own bucket " + bucket.name());
+            }
+            return new CofferLink(site, bucket, destination, new PairedPeer(client, bucket));
+        }
         if (destination.kind() != ReplicationDestination.Kind.WRITE_BACK
                 && !client.remote().isOpenTo(bucket.owner())) {
             throw new RemoteException("there is no remote '" + to.remote() + "' for the bucket's account");

@@ -24,7 +24,9 @@ record ReplicationCodec(Replications replications) implements RemovableCodec<Rep
 
     @Override
     public @Nullable ReplicationConfiguration find(Bucket bucket) throws RequestException {
-        List<ReplicationDestination> destinations = replications.of(bucket).configured();
+        List<ReplicationDestination> destinations = replications.of(bucket).configured().stream()
+                .filter(one -> !one.bucket().isPaired())
+                .toList();
         Map<RemoteBucket, List<ReplicationRule>> rules = new LinkedHashMap<>();
         destinations.forEach(destination -> rules.put(destination.bucket(), destination.rules()));
         return rules.isEmpty()

@@ -1,0 +1,335 @@
+package io.coffer.gateway.feature.replication.pair;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.account.AccountQuery;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketName;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.BucketSettings;
+import io.coffer.common.metadata.bucket.BucketsReply;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.bucket.ObjectLock;
+import io.coffer.common.metadata.bucket.ObjectOwnership;
+import io.coffer.common.metadata.bucket.PublicAccessBlock;
+import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.encryption.BucketEncryption;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.delivery.link.LinkBook;
+import io.coffer.gateway.feature.delivery.link.ListedLink;
+import io.coffer.gateway.feature.delivery.link.SigningKey;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Buckets with the settings that do not belong to a site. The id has the owner in it, so a bucket of another owner is another item. */
+record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
+    static final String KIND = "bucket";
+
+    private static final String LOCK = "lock";
+    private static final String RETENTION = "retention";
+    private static final String SIGNING_KEY = "signing-key/";
+    private static final String LINK = "link/";
+    private static final int DAYS_OF_A_YEAR = 365;
+    private static final int PAGE = 1000;
+
+    private static final Map<String, DocumentKind> DOCUMENTS = Map.of(
+            "policy",
+            DocumentKind.POLICY,
+            "acl",
+            DocumentKind.ACL,
+            "cors",
+            DocumentKind.CORS,
+            "tags",
+            DocumentKind.TAGGING,
+            "website",
+            DocumentKind.WEBSITE,
+            "switches",
+            DocumentKind.SWITCHES);
+
+    @Override
+    public String name() {
+        return KIND;
+    }
+
+    List<Bucket> all() throws RequestException {
+        List<Bucket> all = new ArrayList<>();
+        BucketsReply page;
+        do {
+            page = parts.buckets()
+                    .list(null, "", all.isEmpty() ? "" : all.getLast().qualifiedName(), "", PAGE);
+            all.addAll(page.buckets());
+        } while (page.buckets().size() == PAGE);
+        all.removeIf(bucket -> bucket.state() == Bucket.State.CREATING);
+        return all;
+    }
+
+    private static String idOf(Bucket bucket) {
+        return bucket.owner() + ":" + bucket.qualifiedName();
+    }
+
+    private static BucketName nameIn(String id) {
+        return BucketName.parse(id.substring(id.indexOf(':') + 1));
+    }
+
+    @Override
+    public List<String> ids() throws RequestException {
+        return all().stream().map(BucketItems::idOf).toList();
+    }
+
+    private @Nullable Bucket named(BucketName name) throws RefusedException, RequestException {
+        try {
+            return parts.metadata()
+                    .query(new BucketQuery.GetBucket(name.folded()))
+                    .bucket();
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.NO_SUCH_BUCKET) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    /** A bucket that is being deleted still exists, because its deletion may be refused. */
+    @Nullable
+    Bucket find(String id) throws RefusedException, RequestException {
+        Bucket bucket = named(nameIn(id));
+        return bucket != null
+                        && bucket.state() != Bucket.State.CREATING
+                        && idOf(bucket).equals(id)
+                ? bucket
+                : null;
+    }
+
+    @Override
+    public @Nullable ItemFields read(String id) throws RefusedException, RequestException {
+        Bucket bucket = find(id);
+        if (bucket == null) {
+            return null;
+        }
+        BucketSettings settings = bucket.settings();
+        ObjectLock lock = settings.partition().lock();
+        ItemFields fields = new ItemFields()
+                .put("region", bucket.region())
+                .flag("any-case", bucket.anyCase())
+                .flag(LOCK, lock.enabled())
+                .put(RETENTION, json(lock.defaultRetention()))
+                .put("ownership", json(settings.ownership()))
+                .put("block", json(settings.publicAccessBlock()))
+                .put("encryption", json(settings.encryption()))
+                .put(
+                        "guards",
+                        values.read(ValueNames.BUCKET_GUARDS + bucket.id().value()));
+        for (Map.Entry<String, DocumentKind> kind : DOCUMENTS.entrySet()) {
+            ByteBuffer document = document(bucket, kind.getValue());
+            fields.set(kind.getKey(), document == null ? null : ItemFields.text(document));
+        }
+        return addLinks(fields, bucket, document(bucket, DocumentKind.DELIVERY));
+    }
+
+    private static String json(@Nullable Object setting) {
+        return setting == null ? "" : ItemFields.json(setting);
+    }
+
+    private static <T> @Nullable T setting(ItemFields fields, String name, Class<T> type) {
+        return fields.has(name) ? fields.parse(name, type) : null;
+    }
+
+    private @Nullable ByteBuffer document(Bucket bucket, DocumentKind kind) throws RefusedException, RequestException {
+        try {
+            return bucket.settings().revisionOf(kind) == 0
+                    ? null
+                    : parts.metadata()
+                            .query(new BucketQuery.GetBucketDocument(bucket.id(), kind))
+                            .content();
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    private ItemFields addLinks(ItemFields fields, Bucket bucket, @Nullable ByteBuffer stored) throws RequestException {
+        LinkBook book =
+                stored == null ? LinkBook.EMPTY : LinkBook.open(parts.sealer().sealer(), bucket.id(), stored);
+        book.keys().forEach((id, key) -> fields.put(SIGNING_KEY + id, ItemFields.json(key)));
+        book.links().forEach((id, link) -> fields.put(LINK + id, ItemFields.json(link)));
+        return fields;
+    }
+
+    @Override
+    public void write(String id, ItemChange change) throws PairException, RefusedException, RequestException {
+        ItemFields wanted = change.wanted();
+        Bucket bucket = find(id);
+        if (bucket == null && change.before() != null) {
+            throw new PairException("it was changed meanwhile");
+        }
+        if (bucket == null) {
+            bucket = create(id, wanted);
+        } else {
+            for (Map.Entry<String, BucketSetting> setting : settings(wanted).entrySet()) {
+                if (change.touches(setting.getKey())) {
+                    parts.buckets().set(bucket, setting.getValue());
+                }
+            }
+        }
+        if (change.touches("guards")) {
+            values.writeLayer(ValueNames.BUCKET_GUARDS + bucket.id().value(), wanted.get("guards"));
+        }
+        for (Map.Entry<String, DocumentKind> kind : DOCUMENTS.entrySet()) {
+            String document = wanted.find(kind.getKey());
+            if (change.touches(kind.getKey())) {
+                parts.buckets()
+                        .change(bucket, kind.getValue(), _ -> document == null ? null : ItemFields.document(document));
+            }
+        }
+        writeLinks(bucket, change);
+        if (change.touches(LOCK) || change.touches(RETENTION)) {
+            tighten(bucket, wanted);
+        }
+        ItemFields before = change.before();
+        if (before != null && (change.touches("region") || change.touches("any-case"))) {
+            throw new PairException("it has another region or another rule for its name, and neither can be changed");
+        }
+    }
+
+    private static Map<String, BucketSetting> settings(ItemFields fields) {
+        return Map.of(
+                "ownership", new BucketSetting.OwnershipControls(setting(fields, "ownership", ObjectOwnership.class)),
+                "block", new BucketSetting.PublicAccess(setting(fields, "block", PublicAccessBlock.class)),
+                "encryption", new BucketSetting.Encrypted(setting(fields, "encryption", BucketEncryption.class)));
+    }
+
+    private static ObjectLock lock(ItemFields fields) {
+        ObjectLock.DefaultRetention retention = setting(fields, RETENTION, ObjectLock.DefaultRetention.class);
+        return new ObjectLock(fields.has(LOCK) || retention != null, retention);
+    }
+
+    private Bucket create(String id, ItemFields wanted) throws PairException, RequestException {
+        BucketSettings settings = BucketSettings.of(Versioning.ENABLED).with(new BucketSetting.Locks(lock(wanted)));
+        for (BucketSetting setting : settings(wanted).values()) {
+            settings = settings.with(setting);
+        }
+        AccountId owner = new AccountId(id.substring(0, Math.max(0, id.indexOf(':'))));
+        try {
+            parts.metadata().query(new AccountQuery.GetAccount(owner));
+            return parts.buckets()
+                    .create(nameIn(id), wanted.has("any-case"), owner, wanted.get("region"), "", settings);
+        } catch (RefusedException e) {
+            throw PairException.of(e);
+        } catch (RequestException e) {
+            if (e.error() == RequestError.BUCKET_ALREADY_EXISTS) {
+                throw new PairException("a bucket of another account has its name");
+            }
+            throw e;
+        }
+    }
+
+    private void writeLinks(Bucket bucket, ItemChange change) throws RequestException {
+        Set<String> changed =
+                Objects.requireNonNullElseGet(change.before(), ItemFields::new).differences(change.wanted());
+        changed.removeIf(field -> !field.startsWith(SIGNING_KEY) && !field.startsWith(LINK));
+        if (changed.isEmpty()) {
+            return;
+        }
+        parts.buckets().change(bucket, DocumentKind.DELIVERY, stored -> {
+            ItemFields links = addLinks(new ItemFields(), bucket, stored);
+            changed.forEach(field -> links.set(field, change.wanted().find(field)));
+            return links.names().isEmpty()
+                    ? null
+                    : new LinkBook(parsed(links, SIGNING_KEY, SigningKey.class), parsed(links, LINK, ListedLink.class))
+                            .seal(parts.sealer().sealer(), bucket.id());
+        });
+    }
+
+    private static <T> Map<String, T> parsed(ItemFields fields, String prefix, Class<T> type) {
+        return fields.flagsUnder(prefix).stream()
+                .collect(Collectors.toMap(id -> id, id -> fields.parse(prefix + id, type)));
+    }
+
+    /** A weaker lock is refused, so that whoever controls one site cannot take the protection from the other. */
+    private void tighten(Bucket bucket, ItemFields wanted) throws PairException, RequestException {
+        ObjectLock had = bucket.settings().partition().lock();
+        ObjectLock lock = lock(wanted);
+        if (had.enabled() && (!lock.enabled() || isWeaker(lock.defaultRetention(), had.defaultRetention()))) {
+            throw new PairException(
+                    "its Object Lock would become weaker; set the same default retention at both sites");
+        }
+        if (!lock.equals(had)) {
+            keepVersions(bucket, false);
+            parts.buckets().set(bucket, new BucketSetting.Locks(lock));
+        }
+    }
+
+    private static boolean isWeaker(
+            ObjectLock.@Nullable DefaultRetention wanted, ObjectLock.@Nullable DefaultRetention had) {
+        return had != null
+                && (wanted == null
+                        || days(wanted) < days(had)
+                        || (had.mode() == RetentionMode.COMPLIANCE && wanted.mode() != RetentionMode.COMPLIANCE));
+    }
+
+    private static long days(ObjectLock.DefaultRetention retention) {
+        return retention.days() + (long) DAYS_OF_A_YEAR * retention.years();
+    }
+
+    /**
+     * Replication needs versioning at both sites.
+     *
+     * @param always puts the bucket into the log in any case, so that the sender of this site lets its objects flow again
+     */
+    void keepVersions(Bucket bucket, boolean always) throws RequestException {
+        if (always || bucket.versioning() != Versioning.ENABLED) {
+            parts.buckets().set(bucket, new BucketSetting.Versions(Versioning.ENABLED));
+        }
+    }
+
+    @Override
+    public void remove(String id) throws PairException, RefusedException, RequestException {
+        Bucket bucket = find(id);
+        if (bucket == null) {
+            return;
+        }
+        // The name is free for other accounts at the other site.
+        parts.objects().stop(bucket);
+        String kept = "it was deleted, but still has versions; delete it at both sites, or create it again";
+        // A deletion that is refused closes the bucket for a moment.
+        if (parts.buckets().usage(bucket).stream().anyMatch(usage -> usage.versions() + usage.deleteMarkers() > 0)) {
+            throw new PairException(kept);
+        }
+        try {
+            parts.buckets().delete(bucket);
+        } catch (RequestException e) {
+            if (e.error() == RequestError.BUCKET_NOT_EMPTY) {
+                throw new PairException(kept);
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public Optional<String> clash(String id, ItemFields theirs, boolean merges)
+            throws RefusedException, RequestException {
+        BucketName name = nameIn(id);
+        boolean clashes = parts.buckets().list(null, name.name(), "", "", PAGE).buckets().stream()
+                .filter(ours -> ours.name().equalsIgnoreCase(name.name()))
+                .filter(ours -> ours.tenant().equals(name.tenant())
+                        || ours.tenant().isEmpty()
+                        || name.tenant().isEmpty())
+                .anyMatch(ours ->
+                        !merges || !idOf(ours).equals(id) || !ours.region().equals(theirs.get("region")));
+        return clashes ? Optional.of("the bucket " + name) : Optional.empty();
+    }
+}

@@ -1,0 +1,114 @@
+package io.coffer.gateway.feature.replication.pair;
+
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.seal.Sealer;
+import io.coffer.gateway.core.error.RequestException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Answers the calls of the other site. The caller has checked that a FULL operator has signed them. Thread-safe. */
+public final class PairAnswers {
+    private final Pairs pairs;
+    private final Items items;
+
+    /** @param changed the items that the call has changed; null if it is not audited */
+    public record Answer(ByteBuffer body, @Nullable List<String> changed) {}
+
+    PairAnswers(Pairs pairs, Items items) {
+        this.pairs = pairs;
+        this.items = items;
+    }
+
+    /**
+     * @param label the value of {@link PairedPeer#HEADER}
+     * @param cipher that of the secret which has signed the request
+     */
+    public Answer answer(String label, String accessKey, Sealer cipher, byte[] body)
+            throws PairException, RefusedException, RequestException {
+        String name = label.substring(0, Math.max(0, label.indexOf(' ')));
+        PairCalls.Question question = PairCalls.open(cipher, "question " + label, body, PairCalls.Question.class);
+        Object answer = answer(name, accessKey, question);
+        List<String> changed = new ArrayList<>();
+        if (answer instanceof PairCalls.Outcomes offered) {
+            for (int i = 0; i < offered.outcomes().size(); i++) {
+                if (offered.outcomes().get(i).changed()) {
+                    changed.add(question.items().get(i).label());
+                }
+            }
+        }
+        boolean audited = !changed.isEmpty() || name.equals(PairCalls.JOIN) || name.equals(PairCalls.LEAVE);
+        return new Answer(ByteBuffer.wrap(PairCalls.seal(cipher, "answer " + label, answer)), audited ? changed : null);
+    }
+
+    Object answer(String name, String accessKey, PairCalls.Question question)
+            throws PairException, RefusedException, RequestException {
+        PairMember self = pairs.self();
+        List<Item> theirs = question.items().stream()
+                .map(item -> self.adopt(item, question.from()))
+                .toList();
+        if (name.equals(PairCalls.JOIN)) {
+            return pairs.join(question);
+        }
+        if (name.equals(PairCalls.CHECK)) {
+            return clashes(theirs, question.merges());
+        }
+        if (name.equals(PairCalls.HELLO) && question.pairing().isEmpty()) {
+            return pairs.hello();
+        }
+        NamedValue.Stored<Optional<Pairing>> stored = pairs.stored.read();
+        Pairing pairing = stored.value()
+                .filter(known -> known.id().equals(question.pairing())
+                        && known.peer().equals(question.from())
+                        && known.accessKey().equals(accessKey))
+                .orElseThrow(() -> new PairException("the cluster " + self.cluster()
+                        + " is not paired with the cluster " + question.from().cluster()));
+        return switch (name) {
+            case PairCalls.HELLO -> pairs.hello();
+            case PairCalls.STATUS -> pairs.unsent(pairing);
+            case PairCalls.OFFER ->
+                new PairCalls.Outcomes(
+                        Pairs.epoch(stored), pairs.merger(pairing).accept(theirs));
+            case PairCalls.COMPARE -> differences(theirs);
+            case PairCalls.NAMES -> new PairCalls.Texts(items.names());
+            case PairCalls.LEAVE -> {
+                pairs.leave();
+                yield new PairCalls.Texts(List.of());
+            }
+            default -> throw new PairException("there is no such call");
+        };
+    }
+
+    private PairCalls.Texts clashes(List<Item> theirs, boolean merges) throws PairException, RequestException {
+        List<String> clashes = new ArrayList<>();
+        for (Item item : theirs) {
+            ItemFields fields = item.fields();
+            if (fields != null) {
+                items.with(item.name(), (kind, id) -> kind.clash(id, fields, merges))
+                        .ifPresent(clashes::add);
+            }
+        }
+        return new PairCalls.Texts(clashes);
+    }
+
+    /** For each item, how it differs; an empty text if it does not. */
+    private PairCalls.Texts differences(List<Item> theirs) throws PairException, RequestException {
+        List<String> differences = new ArrayList<>();
+        for (Item item : theirs) {
+            ItemFields ours = items.read(item.name());
+            Set<String> fields = ours == null
+                    ? Set.of()
+                    : ours.differences(Objects.requireNonNullElseGet(item.fields(), ItemFields::new));
+            differences.add(
+                    ours == null
+                            ? "is missing at the other site"
+                            : fields.isEmpty() ? "" : "differs in " + String.join(", ", fields));
+        }
+        return new PairCalls.Texts(differences);
+    }
+}

@@ -1,0 +1,224 @@
+package io.coffer.gateway.feature.replication.pair;
+
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.identity.IdentityChangesReply;
+import io.coffer.common.metadata.identity.IdentityQuery;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.remote.RemoteException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Sends the items of this site to the other one: all of them at first, and then those that the log of identity changes names. It
+ * keeps nothing that a successor needs, and two of them may overlap. Used by one thread.
+ */
+final class PairSender {
+    /** An idle pair exchanges one call at this interval, and refused items are offered again. */
+    static final Duration GREET_EVERY = Duration.ofSeconds(10);
+
+    private static final Duration RETRY_AFTER_CHANGE = Duration.ofSeconds(1);
+    private static final int BATCH = 100;
+    private static final int MAX_CHARACTERS = 2 << 20;
+    private static final int MAX_LISTED = 100;
+    private static final int MAX_LISTED_CHARACTERS = 300;
+
+    private final Pairs.Parts parts;
+    private final Items items;
+    private final Merger merger;
+    private final PairCalls.Line line;
+    private final Pairing pairing;
+    private final PairMember self;
+
+    /** Fresh changes go before the backlog, so that a revocation does not wait for a long pass. */
+    private final Set<String> fresh = new LinkedHashSet<>();
+
+    private final Set<String> backlog = new LinkedHashSet<>();
+    private final Map<String, PairProgress.Problem> refused = new TreeMap<>();
+
+    private long revision = -1;
+    private long peerEpoch;
+    private long greetedMillis;
+    private long retriedMillis;
+    private boolean advanced;
+    private boolean reachable;
+    private String error = "";
+    private volatile PairProgress progress;
+
+    PairSender(Pairs.Parts parts, Items items, Merger merger, PairCalls.Line line, Pairing pairing, PairMember self)
+            throws RequestException {
+        this.parts = parts;
+        this.items = items;
+        this.merger = merger;
+        this.line = line;
+        this.pairing = pairing;
+        this.self = self;
+        PairProgress stored = PairProgress.stored(parts.metadata()).read().value();
+        progress = stored.pairing().equals(pairing.id()) ? stored : PairProgress.NONE;
+    }
+
+    Pairing pairing() {
+        return pairing;
+    }
+
+    PairProgress progress() {
+        return progress;
+    }
+
+    /** Returns whether more is waiting. */
+    boolean step() throws RefusedException, RemoteException, RequestException {
+        follow();
+        try {
+            // Versions rise only while the other site answers, so that changes during a cut count as concurrent.
+            if (!reachable || isOlder(greetedMillis, GREET_EVERY)) {
+                noteEpoch(line.call(
+                                PairCalls.HELLO,
+                                new PairCalls.Question(self, pairing.id(), List.of()),
+                                PairCalls.Hello.class)
+                        .epoch());
+            }
+            send();
+        } catch (RemoteException e) {
+            reachable = false;
+            error = String.valueOf(e.getMessage());
+            report();
+            throw e;
+        }
+        report();
+        return !fresh.isEmpty() || !backlog.isEmpty();
+    }
+
+    private boolean isOlder(long millis, Duration age) {
+        return Math.abs(parts.clock().millis() - millis) >= age.toMillis();
+    }
+
+    private void follow() throws RefusedException, RequestException {
+        IdentityChangesReply changes = parts.metadata().query(new IdentityQuery.GetIdentityChanges(revision));
+        if (!changes.complete()) {
+            backlog.addAll(merger.names());
+        }
+        for (String subject : new LinkedHashSet<>(changes.subjects())) {
+            fresh.addAll(items.namesOf(subject));
+        }
+        revision = changes.revision();
+    }
+
+    /** A site with another epoch was restored, and needs everything again. */
+    private void noteEpoch(long epoch) throws RefusedException, RequestException {
+        if (peerEpoch != 0 && peerEpoch != epoch) {
+            backlog.addAll(merger.names());
+        }
+        peerEpoch = epoch;
+        greetedMillis = parts.clock().millis();
+        reachable = true;
+        error = "";
+    }
+
+    private void send() throws RefusedException, RemoteException, RequestException {
+        if (backlog.isEmpty() && isOlder(retriedMillis, advanced ? RETRY_AFTER_CHANGE : GREET_EVERY)) {
+            backlog.addAll(refused.keySet());
+            retriedMillis = parts.clock().millis();
+            advanced = false;
+        }
+        List<String> names = Stream.concat(fresh.stream(), backlog.stream())
+                .distinct()
+                .limit(BATCH)
+                .toList();
+        if (names.isEmpty()) {
+            return;
+        }
+        Merger.Observed observed = merger.observe(names);
+        Map<String, PairProgress.Problem> failed = new HashMap<>();
+        observed.unreadable().forEach((name, reason) -> failed.put(name, new PairProgress.Problem(name, reason)));
+        long epoch = peerEpoch;
+        for (List<Item> batch : batches(observed.items())) {
+            PairCalls.Outcomes answer = line.call(
+                    PairCalls.OFFER, new PairCalls.Question(self, pairing.id(), batch), PairCalls.Outcomes.class);
+            epoch = answer.epoch();
+            for (int i = 0; i < batch.size(); i++) {
+                Item item = batch.get(i);
+                String reason = finish(item, answer.outcomes().get(i), epoch);
+                if (!reason.isEmpty()) {
+                    failed.put(item.name(), new PairProgress.Problem(item.label(), reason));
+                }
+            }
+        }
+        for (String name : names) {
+            fresh.remove(name);
+            backlog.remove(name);
+            refused.remove(name);
+        }
+        refused.putAll(failed);
+        advanced |= failed.size() < names.size();
+        if (!observed.items().isEmpty()) {
+            noteEpoch(epoch);
+        }
+    }
+
+    /** Divides items so that no message is much larger than the largest item. */
+    static List<List<Item>> batches(List<Item> all) {
+        List<List<Item>> batches = new ArrayList<>();
+        long characters = 0;
+        for (Item item : all) {
+            characters += item.characters();
+            if (batches.isEmpty() || characters > MAX_CHARACTERS) {
+                batches.add(new ArrayList<>());
+                characters = item.characters();
+            }
+            batches.getLast().add(item);
+        }
+        return batches;
+    }
+
+    /** Lets the objects of a bucket flow once the other site has it with the same owner. Returns what has gone wrong, or an empty text. */
+    private String finish(Item item, Merger.Outcome outcome, long epoch) throws RequestException {
+        try {
+            items.with(item.name(), (kind, id) -> {
+                Bucket bucket = kind instanceof BucketItems buckets && outcome.exists() ? buckets.find(id) : null;
+                if (bucket != null && bucket.state() == Bucket.State.ACTIVE) {
+                    items.buckets.keepVersions(bucket, false);
+                    parts.objects().start(bucket, pairing.id() + '-' + epoch);
+                }
+                return id;
+            });
+            return outcome.refusal();
+        } catch (PairException e) {
+            return "its objects cannot be replicated: " + e.getMessage();
+        }
+    }
+
+    private void report() throws RefusedException, RequestException {
+        int waiting = (int)
+                (backlog.stream().filter(name -> !refused.containsKey(name)).count()
+                        + fresh.stream()
+                                .filter(name -> !refused.containsKey(name) && !backlog.contains(name))
+                                .count());
+        long since = progress.behindSinceMillis() == 0 ? parts.clock().millis() : progress.behindSinceMillis();
+        PairProgress now = new PairProgress(
+                pairing.id(),
+                revision,
+                waiting,
+                refused.size(),
+                waiting + refused.size() == 0 ? 0 : since,
+                error,
+                refused.values().stream()
+                        .limit(MAX_LISTED)
+                        .map(problem -> new PairProgress.Problem(cut(problem.item()), cut(problem.reason())))
+                        .toList());
+        if (!now.equals(progress)) {
+            PairProgress.stored(parts.metadata()).update(_ -> now);
+            progress = now;
+        }
+    }
+
+    private static String cut(String text) {
+        return text.substring(0, Math.min(text.length(), MAX_LISTED_CHARACTERS));
+    }
+}

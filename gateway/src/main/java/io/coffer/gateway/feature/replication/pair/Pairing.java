@@ -1,0 +1,38 @@
+package io.coffer.gateway.feature.replication.pair;
+
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The stored pairing of this site.
+ *
+ * @param id the same at both sites
+ * @param preferred whether this site's value wins if both sites have changed the same field
+ * @param accessKey the key of this site with which the other one signs
+ * @param sealedSalt the key of the fingerprints in the {@link Ledger}, sealed with the cluster key
+ */
+record Pairing(String id, PairMember peer, boolean preferred, String accessKey, String sealedSalt, long sinceMillis) {
+    /** Marks the keys that a pairing makes. They belong to their site. */
+    static final String KEY_DESCRIPTION = "the other site of the pair";
+
+    static NamedValue<Optional<Pairing>, RequestException> stored(MetadataService metadata) {
+        return new NamedValue<>(metadata, ValueNames.PAIR, Optional.empty(), Pairing::decode, Pairing::encode);
+    }
+
+    static Optional<Pairing> decode(ByteBuffer bytes) {
+        return bytes.hasRemaining()
+                ? Optional.of(JsonMapper.shared()
+                        .readValue(StandardCharsets.UTF_8.decode(bytes).toString(), Pairing.class))
+                : Optional.empty();
+    }
+
+    static ByteBuffer encode(Optional<Pairing> pairing) {
+        return StandardCharsets.UTF_8.encode(pairing.map(ItemFields::json).orElse(""));
+    }
+}

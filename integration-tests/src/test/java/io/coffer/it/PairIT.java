@@ -1,0 +1,141 @@
+package io.coffer.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.coffer.common.suite.Suite;
+import io.coffer.it.store.RawResponse;
+import io.coffer.it.store.Store;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The start and the end of a pairing between two real stores, with their refusals. */
+@OwnStore
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
+class PairIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    @Test
+    void aPairingStartsOnlyWithoutClashesAndLeavesNothingBehind(@TempDir Path directory) throws Exception {
+        try (StoreProcess first = StoreProcess.start(List.of(directory.resolve("east")));
+                StoreProcess second = StoreProcess.start(List.of(directory.resolve("west")));
+                Store east = root(first);
+                Store west = root(second);
+                Store customer = west.newAccount()) {
+            for (Store site : List.of(east, west)) {
+                site.s3().createBucket(create -> create.bucket("both"));
+                admin(site, "account", "create", "twin");
+            }
+            assertThat(start(east, customer, east, false).text()).contains("FULL operator");
+            assertThat(start(east, east, east, false).text()).contains("with itself");
+            assertThat(start(east, west, east, false).text())
+                    .contains("nothing was changed", "the bucket both", "the account twin");
+            assertThat(start(east, west, east, true).text())
+                    .contains("the account twin")
+                    .doesNotContain("the bucket");
+            admin(east, "account", "delete", "twin");
+            assertThat(start(east, west, west, true).text()).contains("cannot reach this cluster");
+            assertUnpaired(east, west);
+            assertThat(east.s3().getBucketVersioning(get -> get.bucket("both")).status())
+                    .isNull();
+
+            assertThat(start(east, west, east, true).status()).isEqualTo(204);
+            String bucket = customer.newBucket();
+            awaitCurrent(east);
+            assertThat(start(west, east, west, false).status()).as("a renewal").isEqualTo(204);
+            assertThat(admin(east, "key", "list").findValuesAsString("description"))
+                    .containsOnlyOnce("the other site of the pair");
+            String version = customer.s3()
+                    .putObject(put -> put.bucket(bucket).key("key"), RequestBody.fromString("content"))
+                    .versionId();
+            awaitCurrent(east);
+            try (Store moved =
+                    new Store(east.endpoint(), east.adminEndpoint(), customer.accessKey(), customer.secretKey())) {
+                assertThat(moved.s3()
+                                .getObjectAsBytes(
+                                        get -> get.bucket(bucket).key("key").versionId(version))
+                                .asUtf8String())
+                        .isEqualTo("content");
+            }
+            admin(east, "pair", "verify");
+
+            assertThat(customer.request("GET", "/" + bucket + "?replication")
+                            .send()
+                            .status())
+                    .isEqualTo(404);
+            customer.s3().deleteBucketReplication(delete -> delete.bucket(bucket));
+            assertThat(admin(west, "replication", "status", bucket)).hasSize(1);
+            assertThat(west.admin("DELETE", "/v1/remotes/pair").send().status()).isEqualTo(400);
+            String target = Base64.getUrlEncoder().encodeToString((bucket + "/key").getBytes(StandardCharsets.UTF_8));
+            assertThat(west.request("POST", "/v1/pair?protocol-1")
+                            .header("x-amz-coffer-pair", "describe " + customer.accountId() + " " + target)
+                            .send()
+                            .text())
+                    .contains("only the key of the pairing");
+
+            long began = System.nanoTime();
+            admin(east, "key", "disable", customer.accessKey());
+            await().atMost(PATIENCE)
+                    .pollInterval(Duration.ofMillis(50))
+                    .until(() -> customer.request("GET", "/").send().status() == 403);
+            System.out.println("A disabled key was refused at the other site after "
+                    + Duration.ofNanos(System.nanoTime() - began).toMillis() + " ms");
+
+            assertThat(admin(east, "pair", "stop").path("error").asString()).isEmpty();
+            assertUnpaired(east, west);
+        }
+    }
+
+    private static Store root(StoreProcess site) {
+        return new Store(site.s3(), site.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
+    }
+
+    private static JsonNode admin(Store site, String... command) throws Exception {
+        return CofferCommand.admin(site.adminEndpoint().toString(), command);
+    }
+
+    private static RawResponse start(Store site, Store other, Store address, boolean merge) {
+        return site.admin("PUT", "/v1/pair")
+                .header("Content-Type", "application/json")
+                .body(JsonMapper.shared()
+                        .writeValueAsString(Map.of(
+                                "endpoint",
+                                other.endpoint().toString(),
+                                "accessKey",
+                                other.accessKey(),
+                                "secretKey",
+                                other.secretKey(),
+                                "address",
+                                address.endpoint().toString(),
+                                "merge",
+                                merge)))
+                .send();
+    }
+
+    private static void awaitCurrent(Store site) {
+        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(300)).untilAsserted(() -> {
+            JsonNode status = admin(site, "pair", "status");
+            assertThat(status.path("state").asString()).as(status.toString()).isEqualTo("CURRENT");
+        });
+    }
+
+    private static void assertUnpaired(Store... sites) throws Exception {
+        for (Store site : sites) {
+            assertThat(admin(site, "pair", "status").path("state").asString()).isEqualTo("UNPAIRED");
+            assertThat(admin(site, "remote", "list")).isEmpty();
+            assertThat(admin(site, "key", "list").toString()).doesNotContain("the pair");
+            assertThat(admin(site, "replication", "status")).isEmpty();
+        }
+    }
+}
