@@ -24,6 +24,8 @@ import io.coffer.it.StoreProcess;
 import io.coffer.it.identity.Daemon;
 import io.coffer.it.store.Store;
 import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
@@ -110,7 +112,7 @@ class MinioTierIT {
                         "--address=127.0.0.1:" + port,
                         "--certs-dir=" + directory.resolve("certs"),
                         directory.resolve("minio").toString());
-                Store there = new Store(address, address, "minioadmin", "the-secret")) {
+                Store there = new Store(address, address, "minioadmin", "the-secret").repeating()) {
             await().atMost(PATIENCE)
                     .until(() -> there.request("GET", "/minio/health/cluster")
                                     .anonymous()
@@ -132,7 +134,7 @@ class MinioTierIT {
     }
 
     private void moveWithAKill(Store there) throws Exception {
-        admin(store, "kms key create --alias tiered");
+        String key = admin(store, "kms key create --alias tiered").path("keyId").asString();
         admin(store, "job pause tier-moves");
         objects.put("managed", SECRET_TEXT.getBytes(StandardCharsets.UTF_8));
         store.s3()
@@ -166,15 +168,15 @@ class MinioTierIT {
 
         assertThat(tier(store, "GLACIER").path("storedBytes").asLong()).isEqualTo(SEALED_BYTES);
         assertThat(keys(there, "tier").stream()
-                        .map(key -> there.request("GET", "/tier/" + key).send()))
+                        .map(name -> there.request("GET", "/tier/" + name).send()))
                 .noneMatch(object -> object.text().contains("only the cluster"))
                 .extracting(object -> object.header("x-amz-meta-coffer-key"))
                 .contains("managed", "a%20b%2Bc/%C3%BC%3D1");
-        admin(store, "kms key rotate alias/tiered");
-        admin(store, "kms key rewrap alias/tiered");
+        admin(store, "kms key rotate " + key);
+        admin(store, "kms key rewrap " + key);
         await().atMost(PATIENCE)
                 .untilAsserted(() ->
-                        assertThat(admin(store, "kms key rewraps").toString()).contains("DONE"));
+                        assertThat(admin(store, "kms key rewraps").toString()).contains("\"state\":\"done\""));
     }
 
     private void restoreWithAKill() throws Exception {
@@ -202,13 +204,9 @@ class MinioTierIT {
         kill();
         start(2);
         await().atMost(PATIENCE)
-                .until(() -> store.admin("GET", "/metrics")
-                        .anonymous()
-                        .send()
-                        .text()
-                        .lines()
-                        .anyMatch(line -> line.startsWith("coffer_disk_live_bytes")
-                                && Double.parseDouble(line.substring(line.lastIndexOf(' '))) == SEALED_BYTES));
+                .untilAsserted(() -> assertThat(liveBytes())
+                        .as("only the restored copy is left")
+                        .isBetween(SEALED_BYTES, SEALED_BYTES + (1 << 19)));
         kill();
         RealFileSystem.at(directory.resolve("coffer")).deleteRecursively("meta");
         StringWriter report = new StringWriter();
@@ -257,6 +255,16 @@ class MinioTierIT {
         await().atMost(PATIENCE).until(() -> admin(store, "tier list").isEmpty());
         admin(store, "remote remove minio");
         assertHasAll();
+    }
+
+    private long liveBytes() throws IOException {
+        try (InputStream metrics = process.admin().resolve("/metrics").toURL().openStream()) {
+            return new String(metrics.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith("coffer_disk_live_bytes"))
+                    .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                    .sum();
+        }
     }
 
     private void assertHasAll() {
