@@ -238,7 +238,10 @@ final class ArchitectureTest {
                         "Remotes",
                         "TierOwner",
                         "TierState",
-                        "StoredInventories",
+                        "Pairing",
+                        "PairProgress",
+                        "PairCalls", // It and the next one also read what a FULL operator has encrypted.
+                        "ItemFields",
                         "ReplicationProgress",
                         "Adoption",
                         "EventTargets");
