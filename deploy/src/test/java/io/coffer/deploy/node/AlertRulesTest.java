@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.coffer.common.suite.Suite;
+import io.coffer.deploy.cli.admin.AdminClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -78,6 +80,9 @@ class AlertRulesTest {
                 Files.readString(rules).replace("status=\"5xx\"", "status=\"2xx\""));
         try (SmallCluster cluster = new SmallCluster(directory)) {
             cluster.request("PUT", "/bucket", new byte[0]);
+            try (AdminClient client = cluster.admin()) {
+                client.send("PUT", Map.of("policy", "replica-1"), "tiers", "COLD");
+            }
             Path configuration = Files.writeString(directory.resolve("prometheus.yml"), """
                     global: {scrape_interval: 2s, evaluation_interval: 2s}
                     rule_files: ['%s']
