@@ -15,6 +15,7 @@ import { Notifications } from "./Notifications";
 import { ObjectLock } from "./ObjectLock";
 import { Policy } from "./Policy";
 import { PublicAccess } from "./PublicAccess";
+import { Replication } from "./Replication";
 import { useStored } from "./SettingCard";
 import { Tags } from "./Tags";
 import { t } from "./texts";
@@ -32,6 +33,7 @@ export default function BucketSettings() {
         <ObjectLock />
         <Lifecycle />
         <Encryption />
+        <Replication />
       </Cards>
       <Cards title={t.accessGroup}>
         <Policy />

@@ -6,6 +6,7 @@ import {
   ChartLine,
   ChartPie,
   ClipboardList,
+  CopyCheck,
   Database,
   Gauge,
   HardDrive,
@@ -136,6 +137,13 @@ const groups: SectionGroup[] = [
         page: lazy(() => import("../protection")),
       },
       { path: "/tiers", title: t.tiers, icon: Layers, needs: "ListTiers", page: lazy(() => import("../tiers")) },
+      {
+        path: "/replication",
+        title: t.replication,
+        icon: CopyCheck,
+        needs: "ListReplications",
+        page: lazy(() => import("../replication")),
+      },
       {
         path: "/requests",
         title: t.requests,

@@ -141,6 +141,7 @@ function Buttons({ actions }: { actions: Action[] }) {
 
 function FileFacts({ file }: { file: Head }) {
   const encryption = file.headers.get("x-amz-server-side-encryption");
+  const replication = file.headers.get("x-amz-replication-status");
   return (
     <Facts
       facts={[
@@ -149,6 +150,7 @@ function FileFacts({ file }: { file: Head }) {
         [t.modified, exactTime(file.modified)],
         ["ETag", file.etag.replaceAll('"', "")],
         !!encryption && [t.encryption, encryption === "AES256" ? "SSE-S3" : "SSE-KMS"],
+        !!replication && [t.replication, t.replicationStates[replication] ?? replication],
       ]}
     />
   );

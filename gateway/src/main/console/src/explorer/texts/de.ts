@@ -117,6 +117,13 @@ export const de: typeof en = {
   restoredFiles: (n) => `${files(n)} wiederhergestellt.`,
 
   details: "Details",
+  replication: "Replikation",
+  replicationStates: {
+    PENDING: "Wartet auf Übertragung",
+    COMPLETED: "Übertragen",
+    FAILED: "Fehlgeschlagen",
+    REPLICA: "Replikat aus einem anderen Bucket",
+  },
   encryption: "Verschlüsselung",
   preview: "Vorschau",
   noPreview: "Für diesen Typ gibt es keine Vorschau.",

@@ -111,6 +111,13 @@ export const en = {
   restoredFiles: (n: number) => `Restored ${files(n)}.`,
 
   details: "Details",
+  replication: "Replication",
+  replicationStates: {
+    PENDING: "Waiting to be sent",
+    COMPLETED: "Sent",
+    FAILED: "Failed",
+    REPLICA: "Replica of another bucket",
+  } as Record<string, string>,
   encryption: "Encryption",
   preview: "Preview",
   noPreview: "There is no preview for this type.",

@@ -111,6 +111,13 @@ export const ko: typeof en = {
   restoredFiles: (n) => `${files(n)}를 복원했습니다.`,
 
   details: "세부 정보",
+  replication: "복제",
+  replicationStates: {
+    PENDING: "전송 대기 중",
+    COMPLETED: "전송됨",
+    FAILED: "실패",
+    REPLICA: "다른 버킷의 복제본",
+  },
   encryption: "암호화",
   preview: "미리 보기",
   noPreview: "이 유형은 미리 볼 수 없습니다.",

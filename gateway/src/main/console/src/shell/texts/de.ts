@@ -24,6 +24,7 @@ export const de: typeof en = {
   overview: "Übersicht",
   hardware: "Hardware",
   tiers: "Tiering",
+  replication: "Replikation",
   protection: "Datensicherheit",
   requests: "Anfragen",
   pair: "Zweiter Standort",

@@ -22,6 +22,7 @@ export const en = {
   overview: "Overview",
   hardware: "Hardware",
   tiers: "Tiering",
+  replication: "Replication",
   protection: "Protection",
   requests: "Requests",
   pair: "Second site",

@@ -24,6 +24,7 @@ export const ko: typeof en = {
   overview: "개요",
   hardware: "하드웨어",
   tiers: "계층화",
+  replication: "복제",
   protection: "데이터 보호",
   requests: "요청",
   pair: "두 번째 사이트",

@@ -1,0 +1,181 @@
+import { Checkbox, Menu, PasswordInput, SimpleGrid, Text, Textarea, TextInput } from "@mantine/core";
+import { Cloud } from "lucide-react";
+import { useState } from "react";
+import { admin, type Schema, useAdmin } from "../api/admin";
+import { rowsOf } from "../api/queries";
+import { bytes } from "../language/format";
+import { exactSize, parseBandwidth } from "../limits/amounts";
+import { useSession } from "../session/useSession";
+import { shell } from "../ui/Command";
+import { DataTable } from "../ui/DataTable";
+import { FormDialog, useDialog } from "../ui/Dialog";
+import { Empty } from "../ui/Empty";
+import { act } from "../ui/notices";
+import { Section } from "../ui/Page";
+import { menuColumn } from "../ui/RowMenu";
+import { common } from "../ui/texts";
+import { Name } from "../ui/values";
+import { DialogButton } from "./parts";
+import { t } from "./texts";
+
+type Remote = Schema["ListedRemote"];
+
+const of = (remote: string) => ({ params: { path: { remote } } });
+
+export function Remotes() {
+  const { may } = useSession();
+  const [dialog, open] = useDialog();
+  const query = useAdmin("get", "/v1/remotes");
+  const menu = menuColumn<Remote>(
+    ({ name }) => name,
+    (remote) => (
+      <>
+        <Menu.Item onClick={() => act(() => admin.POST("/v1/remotes/{remote}/test", of(remote.name)), t.answers)}>
+          {t.test}
+        </Menu.Item>
+        {may("PutRemote") && (
+          <Menu.Item onClick={() => open((close) => <SetRemote before={remote} onClose={close} />)}>
+            {common.edit}
+          </Menu.Item>
+        )}
+        {may("DeleteRemote") && (
+          <Menu.Item color="red" onClick={() => open((close) => <Remove name={remote.name} onClose={close} />)}>
+            {common.remove}
+          </Menu.Item>
+        )}
+      </>
+    ),
+  );
+  const add = may("PutRemote") && (
+    <DialogButton label={t.addRemote}>{(close) => <SetRemote onClose={close} />}</DialogButton>
+  );
+  return (
+    <Section title={t.remotes} description={t.remotesText} actions={add}>
+      <DataTable
+        label={t.remotes}
+        rows={rowsOf(query, ({ items }) => items)}
+        rowKey={({ name }) => name}
+        empty={<Empty icon={Cloud} title={t.noRemotes} />}
+        columns={[
+          { title: common.name, cell: ({ name }) => <Name>{name}</Name> },
+          { title: t.endpoint, cell: ({ endpoint }) => <Name>{endpoint}</Name> },
+          { title: t.region, width: 120, wideOnly: true, cell: ({ region }) => <Name>{region}</Name> },
+          { title: t.accessKey, wideOnly: true, cell: ({ accessKey }) => <Name>{accessKey}</Name> },
+          { title: t.accounts, width: 130, wideOnly: true, cell: ({ accounts }) => <Name>{accounts.join(", ")}</Name> },
+          {
+            title: t.bandwidth,
+            width: 110,
+            alignRight: true,
+            wideOnly: true,
+            cell: ({ bytesPerSecond }) => (bytesPerSecond > 0 ? `${bytes(bytesPerSecond)}/s` : "–"),
+          },
+          ...(may("TestRemote") ? [menu] : []),
+        ]}
+      />
+      {dialog}
+    </Section>
+  );
+}
+
+/** Sends only the members that were changed, so the remote keeps its secret key and its certificates. */
+function SetRemote({ before, onClose }: { before?: Remote; onClose: () => void }) {
+  const initial = {
+    name: before?.name ?? "",
+    endpoint: before?.endpoint ?? "",
+    accessKey: before?.accessKey ?? "",
+    secretKey: "",
+    region: before?.region ?? "us-east-1",
+    accounts: before?.accounts.join(", ") ?? "",
+    bandwidth: before?.bytesPerSecond ? `${exactSize(before.bytesPerSecond)}/s` : "",
+    ca: "",
+  };
+  const [form, setForm] = useState(initial);
+  const [virtualHosts, setVirtualHosts] = useState(before?.virtualHosts ?? false);
+  const field = (member: keyof typeof form) => ({
+    value: form[member],
+    onChange: (event: { target: { value: string } }) => setForm({ ...form, [member]: event.target.value }),
+  });
+  const changed = (member: keyof typeof form) =>
+    form[member].trim() === initial[member] ? undefined : form[member].trim();
+  const name = form.name.trim();
+  const remotes = useAdmin("get", "/v1/remotes").data?.items;
+  const taken = !before && remotes?.some((remote) => remote.name === name);
+  const bandwidth = changed("bandwidth");
+  const body = {
+    endpoint: changed("endpoint"),
+    accessKey: changed("accessKey"),
+    secretKey: changed("secretKey"),
+    region: changed("region"),
+    accounts: changed("accounts"),
+    ca: changed("ca"),
+    virtualHosts: virtualHosts === (before?.virtualHosts ?? false) ? undefined : virtualHosts,
+    bytesPerSecond: bandwidth === undefined ? undefined : ["", "0"].includes(bandwidth) ? 0 : parseBandwidth(bandwidth),
+  };
+  const unreadable = Number.isNaN(body.bytesPerSecond);
+  const needsSecret = !before || body.endpoint !== undefined || body.accessKey !== undefined;
+  const command = shell(
+    "coffer admin remote set",
+    name,
+    body.endpoint,
+    (needsSecret || body.secretKey) && ["--remote-key", form.accessKey.trim()],
+    body.region && ["--remote-region", body.region],
+    body.ca && ["--remote-ca", "ca.pem"],
+    body.virtualHosts !== undefined && (virtualHosts ? "--virtual-hosts" : "--no-virtual-hosts"),
+    body.accounts !== undefined && ["--for", body.accounts || "-"],
+    bandwidth !== undefined && !unreadable && ["--bandwidth", body.bytesPerSecond && `${body.bytesPerSecond}B`],
+  );
+  return (
+    <FormDialog
+      title={before ? `${common.edit}: ${name}` : t.addRemote}
+      size="lg"
+      submit={common.save}
+      disabled={taken || unreadable}
+      onClose={onClose}
+      onSubmit={() => admin.PUT("/v1/remotes/{remote}", { ...of(name), body })}
+      command={command}
+    >
+      {!before && <TextInput label={common.name} error={taken && t.taken} required data-autofocus {...field("name")} />}
+      <TextInput label={t.endpoint} description="https://s3.example.com" required {...field("endpoint")} />
+      <SimpleGrid cols={{ base: 1, xs: 2 }}>
+        <TextInput label={t.accessKey} autoComplete="off" required {...field("accessKey")} />
+        <PasswordInput
+          label={t.secretKey}
+          placeholder={needsSecret ? undefined : t.unchanged}
+          autoComplete="new-password"
+          required={needsSecret}
+          {...field("secretKey")}
+        />
+        <TextInput label={t.region} required {...field("region")} />
+        <TextInput
+          label={t.bandwidth}
+          placeholder={t.unlimited}
+          error={unreadable && t.bandwidthHint}
+          {...field("bandwidth")}
+        />
+      </SimpleGrid>
+      <TextInput label={t.accounts} description={t.accountsHint} {...field("accounts")} />
+      <Textarea label={t.ca} placeholder={before && t.unchanged} rows={2} {...field("ca")} />
+      <Checkbox
+        label={t.virtualHosts}
+        checked={virtualHosts}
+        onChange={(event) => setVirtualHosts(event.target.checked)}
+      />
+    </FormDialog>
+  );
+}
+
+function Remove({ name, onClose }: { name: string; onClose: () => void }) {
+  return (
+    <FormDialog
+      title={`${common.remove}: ${name}`}
+      submit={common.remove}
+      destructive
+      confirmWith={name}
+      onClose={onClose}
+      onSubmit={() => admin.DELETE("/v1/remotes/{remote}", of(name))}
+      command={shell("coffer admin remote remove", name)}
+    >
+      <Text size="sm">{t.removeText}</Text>
+    </FormDialog>
+  );
+}

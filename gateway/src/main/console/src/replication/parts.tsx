@@ -1,0 +1,103 @@
+import { Autocomplete, Button, Stack, Text } from "@mantine/core";
+import { type ReactNode, useEffect, useRef } from "react";
+import { type Schema, useAdmin } from "../api/admin";
+import { visible } from "../explorer/names";
+import { sentence } from "../language/format";
+import type { Column } from "../ui/DataTable";
+import { useDialog } from "../ui/Dialog";
+import { State, Time, type Tone } from "../ui/values";
+import { t } from "./texts";
+
+export const LIVE = { refetchInterval: 5000 };
+
+export const ofBucket = (bucket: string) => ({ params: { path: { bucket } } });
+
+const TONES: Record<string, Tone> = { current: "good", proved: "good", failing: "warning", interrupted: "bad" };
+
+export function StateBadge({ state }: { state: string }) {
+  return <State tone={TONES[state] ?? "neutral"}>{t.states[state] ?? state}</State>;
+}
+
+/** The members in which replications and adoptions report their failures. */
+type Failures = Pick<Schema["ListedReplication"], "failure" | "failed" | "moreFailed">;
+
+export const failureColumn: Column<Failures> = {
+  title: t.failure,
+  wideOnly: true,
+  cell({ failure, failed, moreFailed }) {
+    const text = failure || (failed.length > 0 ? t.failedCount(failed.length, moreFailed) : "–");
+    return (
+      <Text size="sm" truncate title={text}>
+        {text}
+      </Text>
+    );
+  },
+};
+
+export function FailureDetails({ of: { failure, failed, moreFailed } }: { of: Failures }) {
+  return (
+    <>
+      {failure && (
+        <Text size="sm" className="wraps">
+          {sentence(failure)}
+        </Text>
+      )}
+      {failed.length > 0 && <Text fw={600}>{moreFailed ? t.theseAndMoreFailed : t.theseFailed}</Text>}
+      {failed.map((one) => (
+        <Version key={`${one.versionId} ${one.key}`} of={one}>
+          <Time at={one.since} />: {one.cause}
+        </Version>
+      ))}
+    </>
+  );
+}
+
+/** A version of an object, with a remark on it. */
+export function Version({ of, children }: { of: { key: string; versionId: string }; children: ReactNode }) {
+  return (
+    <Stack gap={0} className="wraps">
+      <Text size="sm" fw={500}>
+        <bdi>{visible(of.key)}</bdi>
+      </Text>
+      <Text size="xs" c="dimmed">
+        {of.versionId}
+      </Text>
+      <Text size="sm">{children}</Text>
+    </Stack>
+  );
+}
+
+export function DialogButton({ label, children }: { label: string; children: (close: () => void) => ReactNode }) {
+  const [dialog, open] = useDialog();
+  return (
+    <>
+      <Button size="xs" variant="default" onClick={() => open(children)}>
+        {label}
+      </Button>
+      {dialog}
+    </>
+  );
+}
+
+/** An input for REMOTE/BUCKET, which suggests the remotes. */
+export function RemoteBucketInput(props: {
+  label: string;
+  description: string;
+  value: string;
+  onChange: (value: string) => void;
+}) {
+  const remotes = useAdmin("get", "/v1/remotes").data?.items ?? [];
+  return <Autocomplete required data={remotes.map(({ name }) => `${name}/`)} {...props} />;
+}
+
+/** Tells work of many requests whether its dialog is still open. */
+export function useIsOpen(): () => boolean {
+  const open = useRef(false);
+  useEffect(() => {
+    open.current = true;
+    return () => {
+      open.current = false;
+    };
+  }, []);
+  return () => open.current;
+}
