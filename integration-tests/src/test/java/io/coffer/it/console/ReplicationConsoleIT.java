@@ -11,11 +11,13 @@ import io.coffer.it.StoreProcess;
 import io.coffer.it.store.Store;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 
 /** An operator adds the store as its own remote, replicates a bucket to it, and adopts buckets from it. */
 @OwnStore
@@ -72,6 +74,11 @@ final class ReplicationConsoleIT {
 
     private static void replicate(Console console, Store store) {
         String version = put(store, "photos", MARKUP);
+        // These delete markers fill the first page of a comparison.
+        List<ObjectIdentifier> earlier = IntStream.range(0, 510)
+                .mapToObj(i -> ObjectIdentifier.builder().key("0/" + i).build())
+                .toList();
+        store.s3().deleteObjects(delete -> delete.bucket("photos").delete(keys -> keys.objects(earlier)));
         console.go("/buckets/photos/settings");
         assertThat(console.find(AriaRole.REGION, "Replication")).containsText("Not replicated");
         console.button("Replicate a bucket").click();
@@ -84,6 +91,7 @@ final class ReplicationConsoleIT {
         console.go("/replication");
         verify(console, "The sides differ.");
         assertThat(dialog(console)).containsText(MARKUP);
+        assertThat(dialog(console)).containsText("Equal510");
         console.assertAccessible();
         console.button("Close").click();
 
