@@ -163,6 +163,17 @@ tests:
           - {labels: '{alertname="CofferAuditRecordsLost"}', value: 1}
           - {labels: '{alertname="CofferEventsLost"}', value: 1}
 
+  - name: A destination of replication does not answer
+    interval: 1m
+    input_series:
+      - {series: 'coffer_job_late_seconds{job="coffer", instance="gw-1", name="replication"}', values: 0+60x20}
+      - {series: 'coffer_job_late_seconds{job="coffer", instance="gw-1", name="lifecycle"}', values: 0+60x20}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="CofferReplicationBehind"}', value: 1}
+
   - name: The remote of a tier does not answer
     interval: 1m
     input_series:

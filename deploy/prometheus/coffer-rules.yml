@@ -156,6 +156,14 @@ groups:
           summary: 'A target of event notifications has missed changes.'
           runbook: docs/operate/alerts.md#coffereventslost
 
+      - alert: CofferReplicationBehind
+        expr: max by (job, name) (coffer_job_late_seconds{name=~"replication|adoption"}) > 540
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The {{ $labels.name }} of a bucket has been held up for ten minutes.'
+          runbook: docs/operate/alerts.md#cofferreplicationbehind
+
       - alert: CofferInventoryFailing
         expr: sum by (job) (coffer_inventory_failing) > 0
         for: 6h

@@ -83,7 +83,7 @@ export const en = {
   test: "Test",
   answers: "The remote answers and knows its keys.",
   removeText:
-    "Changes that are to be replicated to this remote keep waiting, and buckets that are moving in can no longer read from it.",
+    "Changes that are to be replicated to this remote keep waiting.",
   states: {
     current: "Up to date",
     sending: "Sending",

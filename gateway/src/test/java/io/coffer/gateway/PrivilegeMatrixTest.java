@@ -52,6 +52,7 @@ class PrivilegeMatrixTest {
             ListenBucketNotification                    s3:ListBucket bucket:READ s3:ListenBucketNotification -
             ForceDeleteBucket                           s3:DeleteBucket - s3:ForceDeleteBucket -
             GetBucketAbac                               s3:GetBucketAbac -
+            DescribeReplicas                            s3:GetBucketVersioning -
             GetBucketAccelerateConfiguration            s3:GetAccelerateConfiguration -
             GetBucketAcl                                s3:GetBucketAcl bucket:READ_ACP
             GetBucketAnalyticsConfiguration             s3:GetAnalyticsConfiguration -
@@ -95,6 +96,7 @@ class PrivilegeMatrixTest {
             ListParts                                   s3:ListMultipartUploadParts -
             ListTagsForResource                         s3:ListTagsForResource -
             PostObject                                  s3:PutObject bucket:WRITE
+            PostReplica                                 s3:ReplicateObject -
             PutBucketAccelerateConfiguration            s3:PutAccelerateConfiguration -
             PutBucketAcl                                s3:PutBucketAcl bucket:WRITE_ACP
             PutBucketCors                               s3:PutBucketCORS -
@@ -105,6 +107,7 @@ class PrivilegeMatrixTest {
             PutBucketNotificationConfiguration          s3:PutBucketNotification -
             PutBucketOwnershipControls                  s3:PutBucketOwnershipControls -
             PutBucketPolicy                             s3:PutBucketPolicy -
+            PutBucketReplication                        s3:PutReplicationConfiguration -
             PutBucketRequestPayment                     s3:PutBucketRequestPayment -
             PutBucketTagging                            s3:PutBucketTagging -
             PutBucketVersioning                         s3:PutBucketVersioning -

@@ -95,7 +95,7 @@ class BucketConfigurationReadIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"replication", "abac", "analytics&id=x", "metrics&id=x", "intelligent-tiering&id=x"})
+    @ValueSource(strings = {"abac", "analytics&id=x", "metrics&id=x", "intelligent-tiering&id=x"})
     void settingThemIsNotOffered(String query) {
         assertRefused(
                 501,

@@ -2,6 +2,7 @@ package io.coffer.it.identity;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** A server from one of Debian's packages, as a child process that listens on loopback. */
@@ -48,6 +50,14 @@ public final class Daemon implements AutoCloseable {
     /** Skips the test if a file of a package is missing. */
     public static void assumeInstalled(String file, String debianPackage) {
         assumeTrue(Files.exists(Path.of(file)), "the package " + debianPackage + " is not installed");
+    }
+
+    /** Skips the test if a program is missing. */
+    public static void assumeOnPath(String program) {
+        assumeTrue(
+                Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
+                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))),
+                program + " is not on the PATH");
     }
 
     /** A port below those that the system gives to connections and other tests, since it is chosen long before it is used. */

@@ -1,8 +1,6 @@
 package io.coffer.it.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.coffer.common.suite.Suite;
 import io.coffer.deploy.cli.admin.AdminCommand;
@@ -10,20 +8,14 @@ import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.store.Store;
 import io.coffer.rules.Checkout;
-import java.io.File;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +25,6 @@ import software.amazon.awssdk.core.sync.RequestBody;
 @OwnStore
 @Tag(Suite.COUNTERPARTS)
 class RealMinioIT {
-    private static final String MINIO_ROOT = "minioadmin";
     private static final String SECRET = "the-secret";
     private static final String ALL = "{'Effect':'Allow','Action':['s3:*'],'Resource':['arn:aws:s3:::*']},";
 
@@ -53,34 +44,20 @@ class RealMinioIT {
     @TempDir
     private Path directory;
 
-    private final Map<String, String> environment = new TreeMap<>();
+    private final Map<String, Store> aliases = new TreeMap<>();
 
     private static String statement(String effect, String action, String resource) {
         return "{'Effect':'%s','Action':['s3:%s'],'Resource':['arn:aws:s3:::%s']}".formatted(effect, action, resource);
     }
 
-    private static boolean isOnPath(String program) {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
-    }
-
     @Test
     void rightsAndObjectsArriveAsThePageSays() throws Exception {
-        assumeTrue(isOnPath("minio") && isOnPath("mc"), "minio and mc are not on the PATH");
-        int port = Daemon.freePort();
-        URI address = URI.create("http://127.0.0.1:" + port);
         StoreProcess process = StoreProcess.start(List.of(directory.resolve("coffer")), Map.of());
         try (Store here = new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
-                Daemon minio = startMinio(port);
-                Store there = new Store(address, address, MINIO_ROOT, SECRET)) {
-            await().atMost(Duration.ofSeconds(60))
-                    .until(() -> there.request("GET", "/minio/health/cluster")
-                                    .anonymous()
-                                    .send()
-                                    .status()
-                            == 200);
-            alias("old", there);
-            alias("new", here);
+                Minio minio = new Minio(directory)) {
+            Store there = minio.store();
+            aliases.put("old", there);
+            aliases.put("new", here);
             fill(there);
             followThePage(here);
 
@@ -101,11 +78,10 @@ class RealMinioIT {
 
     @Test
     void mcSetsShowsAndClearsAQuota() throws Exception {
-        assumeTrue(isOnPath("mc"), "mc is not on the PATH");
         try (StoreProcess process = StoreProcess.start(List.of(directory.resolve("coffer")), Map.of());
                 Store here =
                         new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY)) {
-            alias("new", here);
+            aliases.put("new", here);
             mc("mb new/photos");
             mc("quota set new/photos --size 1KiB");
             assertThat(mc("quota info new/photos")).contains("hard quota of 1.0 KiB");
@@ -117,29 +93,6 @@ class RealMinioIT {
             assertThat(here.request("PUT", "/photos/k").body(large).send().status())
                     .isEqualTo(200);
         }
-    }
-
-    private Daemon startMinio(int port) throws IOException {
-        return new Daemon(
-                directory.resolve("minio.log"),
-                port,
-                "env",
-                "MINIO_ROOT_USER=" + MINIO_ROOT,
-                "MINIO_ROOT_PASSWORD=" + SECRET,
-                "MINIO_UPDATE=off",
-                "MINIO_BROWSER=off",
-                "MINIO_CALLHOME_ENABLE=off",
-                "minio",
-                "server",
-                directory.resolve("minio").toString(),
-                "--address=127.0.0.1:" + port,
-                "--certs-dir=" + directory.resolve("certs"));
-    }
-
-    private void alias(String name, Store store) {
-        environment.put(
-                "MC_HOST_" + name,
-                store.endpoint().toString().replace("://", "://" + store.accessKey() + ":" + store.secretKey() + "@"));
     }
 
     private void fill(Store there) throws Exception {
@@ -197,26 +150,8 @@ class RealMinioIT {
         }
     }
 
-    /** Returns what it has printed. */
     private String mc(String words) throws Exception {
-        Path log = directory.resolve("mc.log");
-        ProcessBuilder builder = new ProcessBuilder(("mc " + words).split(" ", -1))
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile());
-        builder.environment().putAll(environment);
-        builder.environment()
-                .putAll(Map.of("MC_CONFIG_DIR", directory.resolve("mc").toString(), "MINIO_UPDATE", "off"));
-        Process process = builder.start();
-        try {
-            assertThat(process.waitFor(2, TimeUnit.MINUTES)).as(words).isTrue();
-            assertThat(process.exitValue())
-                    .as(words + ": " + Files.readString(log))
-                    .isZero();
-            return Files.readString(log);
-        } finally {
-            process.destroyForcibly();
-        }
+        return Minio.mc(directory, aliases, words);
     }
 
     /** Whether each request of a user is refused, and the buckets that the user sees. */

@@ -3,10 +3,13 @@ package io.coffer.it.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.store.RawRequest;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,6 +98,39 @@ final class ReplicationSetup {
                                 .send())
                         .text())
                 .at("/items/0");
+    }
+
+    /** Starts an adoption whose background copy is limited to so many bytes per second, and returns the name of the remote. */
+    static String adopt(Store store, String bucket, Store old, String oldBucket, long bytesPerSecond) {
+        String remote = remote(store, old);
+        limit(store, remote, bytesPerSecond);
+        admin(store, "PUT", "buckets/" + bucket + "/adoption", Map.of("source", remote + "/" + oldBucket));
+        return remote;
+    }
+
+    /** @param bytesPerSecond 0 for no limit */
+    static void limit(Store store, String remote, long bytesPerSecond) {
+        admin(store, "PUT", "remotes/" + remote, Map.of("bytesPerSecond", bytesPerSecond));
+    }
+
+    /** Runs {@code coffer admin}, requires an exit status, and returns the output. */
+    static String command(Store store, int status, String line) {
+        List<String> words = new ArrayList<>(List.of(line.split(" ", -1)));
+        words.addAll(List.of(
+                "--admin=" + store.adminEndpoint(),
+                "--access-key=" + store.accessKey(),
+                "--secret-key=" + store.secretKey()));
+        StringWriter out = new StringWriter();
+        int actual = new AdminCommand()
+                .commandLine(words.getFirst())
+                .setOut(new PrintWriter(out))
+                .setExecutionExceptionHandler((failure, _, _) -> {
+                    out.write(String.valueOf(failure.getMessage()));
+                    return 1;
+                })
+                .execute(words.toArray(String[]::new));
+        assertThat(actual).as(out.toString()).isEqualTo(status);
+        return out.toString();
     }
 
     static void awaitState(Store store, String bucket, String state) {

@@ -14,21 +14,18 @@ import static io.coffer.it.tier.TierSetup.restore;
 import static io.coffer.it.tier.TierSetup.tier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.suite.Suite;
 import io.coffer.deploy.cli.RestoreCommand;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
-import io.coffer.it.identity.Daemon;
+import io.coffer.it.identity.Minio;
 import io.coffer.it.store.Store;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +34,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -92,33 +88,8 @@ class MinioTierIT {
 
     @Test
     void objectsSurviveKillsAndABackupAndLeaveNothingBehind() throws Exception {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, "minio"))),
-                "minio is not on the PATH");
-        int port = Daemon.freePort();
-        URI address = URI.create("http://127.0.0.1:" + port);
-        try (Daemon minio = new Daemon(
-                        directory.resolve("minio.log"),
-                        port,
-                        "env",
-                        "MINIO_ROOT_USER=minioadmin",
-                        "MINIO_ROOT_PASSWORD=the-secret",
-                        "MINIO_UPDATE=off",
-                        "MINIO_BROWSER=off",
-                        "MINIO_CALLHOME_ENABLE=off",
-                        "minio",
-                        "server",
-                        "--address=127.0.0.1:" + port,
-                        "--certs-dir=" + directory.resolve("certs"),
-                        directory.resolve("minio").toString());
-                Store there = new Store(address, address, "minioadmin", "the-secret").repeating()) {
-            await().atMost(PATIENCE)
-                    .until(() -> there.request("GET", "/minio/health/cluster")
-                                    .anonymous()
-                                    .send()
-                                    .status()
-                            == 200);
+        try (Minio minio = new Minio(directory)) {
+            Store there = minio.store();
             there.s3().createBucket(create -> create.bucket("tier"));
             start(-14);
             addRemote(store, "minio", there);

@@ -2,6 +2,7 @@ package io.coffer.metaserver.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.job.Step;
@@ -22,6 +23,9 @@ import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.PartitionSettings;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.change.Subscription;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectQuery;
@@ -29,7 +33,12 @@ import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.replica.RemoteBucket;
+import io.coffer.common.metadata.replica.ReplicaCommand;
+import io.coffer.common.metadata.replica.ReplicationDestination;
+import io.coffer.common.metadata.replica.ReplicationRule;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.memory.LedGroups;
@@ -122,6 +131,37 @@ final class LifecycleEngineTest {
         assertThat(objects()).isZero();
         assertThat(tally.metrics().value("coffer.lifecycle.objects.expired")).isEqualTo(3);
         assertThat(tally.metrics().value("coffer.lifecycle.scans")).isEqualTo(4);
+    }
+
+    @Test
+    void aVersionStaysUntilItsDestinationHasIt() throws Exception {
+        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        metadata.tell(partition.group(), new RaiseGroupVersion(KnownVersions.DISK_FAULTS));
+        ReplicationDestination destination = new ReplicationDestination(
+                new RemoteBucket("r", "b"),
+                ReplicationDestination.Kind.COFFER,
+                new ReplicationDestination.Generation(1, false),
+                "",
+                List.of(ReplicationRule.ofAll("all", "k00000")));
+        metadata.tell(new BucketCommand.SetBucketDocument(
+                bucket.id(), DocumentKind.SUBSCRIPTIONS, Subscription.encode(List.of(destination.subscription(1)))));
+        put(2);
+        time.advance(Duration.ofMillis(2 * DAY));
+        runAll();
+        assertThat(objects()).isEqualTo(1);
+
+        PartitionRef ref = new PartitionRef(bucket.id(), partition.id(), partition.epoch());
+        ObjectVersion waiting = metadata.ask(
+                        partition.group(),
+                        new ObjectQuery.GetObject(ref, "k00000", VersionSelector.LATEST, Window.NONE))
+                .version();
+        metadata.tell(
+                partition.group(),
+                new ReplicaCommand.NoteReceipts(
+                        ref, List.of(destination.receiptFor(waiting, false, null, "")), List.of()));
+        time.advance(Duration.ofMillis(DAY));
+        runAll();
+        assertThat(objects()).isZero();
     }
 
     @Test

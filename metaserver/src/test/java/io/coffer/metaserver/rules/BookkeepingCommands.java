@@ -8,6 +8,8 @@ import io.coffer.common.metadata.change.ChangeCommand;
 import io.coffer.common.metadata.change.Subscription;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.SetAllowance;
+import io.coffer.common.metadata.replica.ReplicaCommand;
+import io.coffer.common.metadata.replica.SourceEntry;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +36,9 @@ final class BookkeepingCommands {
                         BUCKET,
                         PARTITION.partition(),
                         random.get().nextInt(1000),
-                        List.of(new Subscription("hook", ByteBuffer.allocate(0)))));
+                        List.of(
+                                new Subscription("hook", ByteBuffer.allocate(0)),
+                                new Subscription(SourceEntry.CONSUMER, ByteBuffer.allocate(0)))));
         all.put(
                 ChangeCommand.AdvanceCursor.class,
                 () -> new ChangeCommand.AdvanceCursor(
@@ -49,6 +53,16 @@ final class BookkeepingCommands {
         all.put(
                 ChangeCommand.LimitChangeLogs.class,
                 () -> new ChangeCommand.LimitChangeLogs(random.get().nextInt(10_000)));
+        all.put(
+                ChangeCommand.NoteProgress.class,
+                () -> new ChangeCommand.NoteProgress(
+                        BUCKET,
+                        "hook",
+                        1,
+                        ByteBuffer.allocate(1),
+                        0,
+                        random.get().nextInt(1000)));
+        all.put(ReplicaCommand.ForgetSeen.class, () -> new ReplicaCommand.ForgetSeen(BUCKET));
         return all;
     }
 }

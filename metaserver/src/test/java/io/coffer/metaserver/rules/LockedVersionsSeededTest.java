@@ -46,6 +46,7 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
+import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.rewrite.FindRuns;
 import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.rewrite.Revisit;
@@ -122,7 +123,7 @@ class LockedVersionsSeededTest {
 
     /** Makes a command. */
     private interface Attack {
-        BucketGroupCommand<?> aim();
+        BucketGroupCommand<?> aim() throws RefusedException;
     }
 
     @ParameterizedTest
@@ -334,6 +335,11 @@ class LockedVersionsSeededTest {
         all.put(ReplaceStandIn.class, this::anyReplacement);
         BookkeepingCommands.all(() -> random).forEach((type, command) -> all.put(type, command::get));
         RandomRecords.leaves(TierCommand.class).forEach(type -> all.put(type, () -> anyTierCommand(type)));
+        RandomRecords.leaves(ReplicaCommand.class)
+                .forEach(type -> all.putIfAbsent(type, () -> {
+                    Locked at = aim();
+                    return at == null ? anyPut() : ReplicaCommands.at(group, random, type, at.key(), at.version());
+                }));
         all.put(RenewSeals.class, this::anyRenewal);
         all.put(RewriteCommand.ReplaceRuns.class, this::anyRewrite);
         all.put(RewriteCommand.QueueRevisit.class, () -> new RewriteCommand.QueueRevisit(BUCKET, key()));

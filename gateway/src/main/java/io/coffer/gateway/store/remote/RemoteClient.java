@@ -21,6 +21,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.core.exception.NonRetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
@@ -106,7 +107,10 @@ public final class RemoteClient implements AutoCloseable {
         }
     }
 
-    /** The same with a filter for the bodies on their way to the network. The SDK may read a body more often than it sends it. */
+    /**
+     * The same with a filter for the bodies on their way to the network. The SDK may read a body more often than it sends it. A body that got no answer is not
+     * sent again, because the store may have made a version of it.
+     */
     public <T> T call(UnaryOperator<InputStream> sent, Call<T> call) throws RemoteException {
         return ScopedValue.where(SENT, sent).call(() -> call(call));
     }
@@ -118,11 +122,26 @@ public final class RemoteClient implements AutoCloseable {
                 return pool.prepareRequest(request);
             }
             UnaryOperator<InputStream> filter = SENT.get();
-            return pool.prepareRequest(HttpExecuteRequest.builder()
+            ExecutableHttpRequest filtered = pool.prepareRequest(HttpExecuteRequest.builder()
                     .request(request.httpRequest())
                     .contentStreamProvider(() ->
                             filter.apply(request.contentStreamProvider().get().newStream()))
                     .build());
+            return new ExecutableHttpRequest() {
+                @Override
+                public HttpExecuteResponse call() {
+                    try {
+                        return filtered.call();
+                    } catch (IOException e) {
+                        throw NonRetryableException.create("the answer is missing", e);
+                    }
+                }
+
+                @Override
+                public void abort() {
+                    filtered.abort();
+                }
+            };
         }
 
         @Override

@@ -222,7 +222,9 @@ class RequestHeadersTest {
         assertThat(VersionIds.of(null)).isEqualTo(VersionSelector.LATEST);
         assertThat(VersionIds.of("null")).isEqualTo(VersionSelector.NULL);
         assertError(RequestError.INVALID_ARGUMENT, () -> VersionIds.of(""));
-        assertError(RequestError.INVALID_ARGUMENT, () -> VersionIds.of("HPniJFCxqTsMuIH9KX8K8wEjNUgmABCD"));
+        assertThat(VersionIds.of("HPniJFCxqTsMuIH9KX8K8wEjNUgmABCD"))
+                .isEqualTo(new VersionSelector.Foreign("HPniJFCxqTsMuIH9KX8K8wEjNUgmABCD"));
+        assertError(RequestError.INVALID_ARGUMENT, () -> VersionIds.of("HPniJFCxqTsMuIH9"));
     }
 
     @Test

@@ -164,7 +164,7 @@ public final class AdoptionRoutes {
                 counts.superseded(),
                 counts.copiedVersions(),
                 counts.copiedBytes(),
-                answer != null && answer.isProof() ? Times.text(answer.millis()) : "",
+                answer != null && answer.provesAll() ? Times.text(answer.millis()) : "",
                 status.writeBack() == null ? "off" : ReplicationRoutes.state(status.writeBack()),
                 status.failure(),
                 ReplicationRoutes.FailedVersion.of(failed.named(), true),
@@ -179,7 +179,7 @@ public final class AdoptionRoutes {
             return ReplicationRoutes.word(status.adoption().stage());
         }
         if (status.answer() != null) {
-            return status.answer().isProof() ? "proved" : "failing";
+            return status.answer().provesAll() ? "proved" : "failing";
         }
         return pass != null && pass.equals(status.progress().current()) && pass.copying() ? "copying" : "listing";
     }

@@ -5,7 +5,10 @@ import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
 import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
+import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.text.SavedText;
@@ -32,6 +35,7 @@ public final class RemoteRoutes {
     private static final String ONE = "remotes/{remote}";
     private static final long MIN_BYTES_PER_SECOND = 64 << 10;
 
+    private final AdminParts parts;
     private final Remotes remotes;
     private final ClassCatalog classes;
     private final AdminScopeCheck reach;
@@ -52,6 +56,7 @@ public final class RemoteRoutes {
             long bytesPerSecond) {}
 
     private RemoteRoutes(AdminParts parts, AdminScopeCheck reach) {
+        this.parts = parts;
         this.remotes = parts.remotes();
         this.classes = parts.tiers().classes();
         this.reach = reach;
@@ -174,6 +179,22 @@ public final class RemoteRoutes {
                         "the storage class " + defined.name()
                                 + " keeps its objects at this remote; remove the class first");
             }
+        }
+        for (String after = ""; after != null; ) {
+            BucketsReply page = parts.buckets().list(null, "", after, "", Query.MAX_PAGE);
+            for (Bucket bucket : page.buckets()) {
+                if (parts.adoptions()
+                        .of(bucket)
+                        .filter(one -> one.remote().equals(name))
+                        .isPresent()) {
+                    throw new AdminException(
+                            409,
+                            "InUse",
+                            "the bucket " + bucket.qualifiedName()
+                                    + " is moving in from this remote; finish or abort its adoption first");
+                }
+            }
+            after = page.truncated() ? page.buckets().getLast().qualifiedName() : null;
         }
         remotes.remove(name);
     }

@@ -25,7 +25,7 @@ public record AdoptionProgress(
     public record Pass(
             long askedMillis, boolean copying, String key, long version, Counts counts, SetAside failed, long millis) {
         /** Whether every version of the old bucket is here with its bytes, unless a client has deleted or replaced it here. */
-        public boolean isProof() {
+        public boolean provesAll() {
             return failed.equals(SetAside.NONE);
         }
 

@@ -103,7 +103,7 @@ final class AdoptionTurn {
         save(
                 new AdoptionProgress(null, pass.endedAt(now()), true),
                 pass.askedMillis() < adoption.askedMillis() ? 0 : Math.max(PAUSE.toMillis(), rest));
-        return adoption.stage() != Adoption.Stage.ADOPTING && pass.isProof();
+        return adoption.stage() != Adoption.Stage.ADOPTING && pass.provesAll();
     }
 
     private void save(AdoptionProgress next, long wakeAfterMillis) throws RefusedException, RequestException {

@@ -11,6 +11,7 @@ import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.replica.SourceEntry;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.VersionIds;
+import io.coffer.gateway.feature.replication.transfer.Attempts;
 import io.coffer.gateway.feature.replication.transfer.Pace;
 import io.coffer.gateway.store.remote.RemoteException;
 import java.io.IOException;
@@ -58,11 +59,12 @@ public record ForeignLink(Site site, Bucket bucket, ReplicationDestination desti
         List<Sent> unnoted = new ArrayList<>();
         RemoteException failure = null;
         for (VersionId id : order.missing()) {
-            ObjectVersion next = site.objects().versions().find(bucket, version.key(), new VersionSelector.Exact(id));
             try {
-                if (next != null) {
-                    unnoted.add(new Sent(next, make(next, pace)));
-                }
+                Attempts.repeating(() -> {
+                    ObjectVersion next =
+                            site.objects().versions().find(bucket, version.key(), new VersionSelector.Exact(id));
+                    return next != null && unnoted.add(new Sent(next, make(next, pace)));
+                });
             } catch (RemoteException e) {
                 // Another version that is refused fails again in its own transfer.
                 if (e.status() / 100 != 4) {

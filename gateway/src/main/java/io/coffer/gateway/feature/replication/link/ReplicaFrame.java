@@ -23,7 +23,7 @@ import java.util.zip.CheckedInputStream;
  * The body of a request from one Coffer to another: the length of a head, the head, the data, and the CRC32C of all these. See
  * {@code docs/internals/formats/replication.md}.
  */
-record ReplicaFrame(ReplicaRequest head, ObjectBody data) {
+public record ReplicaFrame(ReplicaRequest head, ObjectBody data) {
     /** A part under a customer's key may have thousands of runs. */
     private static final int MAX_HEAD_BYTES = 2 << 20;
 
@@ -32,7 +32,7 @@ record ReplicaFrame(ReplicaRequest head, ObjectBody data) {
     }
 
     /** Closing the result closes the data. */
-    static InputStream write(ReplicaRequest head, InputStream data) {
+    public static InputStream write(ReplicaRequest head, InputStream data) {
         byte[] start = ByteBuffer.allocate(Integer.BYTES + head.getSerializedSize())
                 .putInt(head.getSerializedSize())
                 .put(head.toByteArray())

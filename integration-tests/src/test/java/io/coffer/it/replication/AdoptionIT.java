@@ -1,0 +1,177 @@
+package io.coffer.it.replication;
+
+import static io.coffer.it.replication.ReplicationSetup.ODD_KEY;
+import static io.coffer.it.replication.ReplicationSetup.PATIENCE;
+import static io.coffer.it.replication.ReplicationSetup.adopt;
+import static io.coffer.it.replication.ReplicationSetup.awaitState;
+import static io.coffer.it.replication.ReplicationSetup.bytes;
+import static io.coffer.it.replication.ReplicationSetup.command;
+import static io.coffer.it.replication.ReplicationSetup.limit;
+import static io.coffer.it.replication.ReplicationSetup.lockable;
+import static io.coffer.it.replication.ReplicationSetup.multipart;
+import static io.coffer.it.replication.ReplicationSetup.ok;
+import static io.coffer.it.replication.ReplicationSetup.put;
+import static io.coffer.it.replication.ReplicationSetup.remote;
+import static io.coffer.it.replication.ReplicationSetup.tag;
+import static io.coffer.it.replication.ReplicationSetup.tags;
+import static io.coffer.it.replication.ReplicationSetup.text;
+import static io.coffer.it.replication.ReplicationSetup.tryAdmin;
+import static io.coffer.it.replication.ReplicationSetup.user;
+import static io.coffer.it.replication.ReplicationSetup.versions;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.coffer.it.store.RawResponse;
+import io.coffer.it.store.Store;
+import io.coffer.it.store.StoreExtension;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.ObjectLockMode;
+
+/** One bucket of the store adopts another one through a remote. {@link MovingInIT} does the same with other products. */
+@ExtendWith(StoreExtension.class)
+class AdoptionIT {
+    private static final int MIB = 1 << 20;
+
+    /** The background copy of a large object takes minutes at this rate. */
+    private static final long SLOW = 64 << 10;
+
+    @Test
+    void clientsSeeEveryVersionAtOnceAndTheirWritesGoBack(Store store) {
+        String old = lockable(store);
+        String first = put(store, old, ODD_KEY, "first");
+        put(store, old, ODD_KEY, "second");
+        tag(store, old, ODD_KEY, first, "kept");
+        put(store, old, "folder/deleted", "hidden");
+        store.s3().deleteObject(delete -> delete.bucket(old).key("folder/deleted"));
+        multipart(store, old, "parts", Map.of("x-amz-meta-m", "1"), 1, 5 * MIB, 1000);
+        String locked = store.s3()
+                .putObject(
+                        put -> put.bucket(old)
+                                .key("locked")
+                                .objectLockMode(ObjectLockMode.COMPLIANCE)
+                                .objectLockRetainUntilDate(Instant.now().plus(Duration.ofDays(1))),
+                        RequestBody.fromString("locked"))
+                .versionId();
+        List<String> before = versions(store, old);
+        String bucket = store.newBucket();
+
+        String remote = adopt(store, bucket, store, old, SLOW);
+
+        assertThat(versions(store, bucket)).isEqualTo(before);
+        assertThat(text(store, bucket, ODD_KEY)).isEqualTo("second");
+        assertThat(tags(store, bucket, ODD_KEY, first)).containsExactly("kept");
+        assertThat(store.request("GET", "/" + bucket + "/parts?partNumber=2")
+                        .send()
+                        .body())
+                .isEqualTo(bytes(1000));
+        assertThat(store.request("DELETE", "/" + bucket + "/locked?versionId=" + locked)
+                        .send()
+                        .status())
+                .isEqualTo(403);
+        assertThat(store.request("PUT", "/" + bucket + "/parts")
+                        .header("If-None-Match", "*")
+                        .body("x")
+                        .send()
+                        .status())
+                .isEqualTo(412);
+        put(store, old, "late", "written to the old store");
+        assertThat(text(store, bucket, "late")).isEqualTo("written to the old store");
+        put(store, bucket, "new", "written here");
+        await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(text(store, old, "new")).isEqualTo("written here"));
+        assertThat(tryAdmin(store, "POST", "buckets/" + bucket + "/adoption/finish", Map.of())
+                        .text())
+                .contains("has not proved every object");
+        assertThat(store.admin("DELETE", "/v1/remotes/" + remote).send().text()).contains(bucket);
+
+        limit(store, remote, 0);
+        assertThat(command(store, 0, "adopt finish " + bucket)).contains("7 versions", "is finished");
+        ok(store.admin("DELETE", "/v1/remotes/" + remote).send());
+
+        assertThat(versions(store, bucket)).hasSize(before.size() + 2).containsAll(before);
+        RawResponse parts =
+                store.request("GET", "/" + bucket + "/parts?partNumber=1").send();
+        assertThat(parts.body()).isEqualTo(bytes(5 * MIB));
+        assertThat(parts.header("x-amz-meta-m")).isEqualTo("1");
+        assertThat(store.request("GET", "/" + bucket + "/locked").send().header("x-amz-object-lock-mode"))
+                .isEqualTo("COMPLIANCE");
+    }
+
+    @Test
+    void withoutVersioningADeletedOrReplacedObjectDoesNotComeBack(Store store) {
+        String old = store.newBucket();
+        for (String key : List.of("deleted", "kept", "replaced")) {
+            put(store, old, key, "old");
+        }
+        String bucket = store.newBucket();
+        String remote = remote(store, store);
+        command(store, 0, "adopt start " + remote + "/" + old + " " + bucket + " --one-way");
+
+        store.s3().deleteObject(delete -> delete.bucket(bucket).key("deleted"));
+        put(store, bucket, "replaced", "new");
+        command(store, 0, "adopt finish " + bucket);
+
+        assertThat(store.request("GET", "/" + bucket).send().elements("Key")).containsExactly("kept", "replaced");
+        assertThat(text(store, bucket, "replaced")).isEqualTo("new");
+        assertThat(text(store, old, "replaced")).isEqualTo("old");
+    }
+
+    @Test
+    void anAbortLeavesTheOldStoreCompleteAndNoObjectWithoutBytes(Store store) {
+        String old = store.newBucket();
+        put(store, old, "deleted", "old");
+        ok(store.request("PUT", "/" + old + "/large").body(bytes(5 * MIB)).send());
+        String bucket = store.newBucket();
+        adopt(store, bucket, store, old, SLOW);
+        store.s3().deleteObject(delete -> delete.bucket(bucket).key("deleted"));
+        put(store, bucket, "new", "new");
+        assertThat(store.request("GET", "/" + bucket).send().elements("Key")).containsExactly("large", "new");
+        awaitState(store, bucket, "current");
+
+        command(store, 0, "adopt abort " + bucket);
+
+        assertThat(store.request("GET", "/" + old).send().elements("Key")).containsExactly("large", "new");
+        assertThat(store.request("GET", "/" + bucket).send().elements("Key")).containsExactly("new");
+    }
+
+    @Test
+    void anUnreadableObjectIsNamedAndPreventsTheProof(Store store) {
+        String old = store.newBucket();
+        put(store, old, "open", "1");
+        put(store, old, "secret", "2");
+        String bucket = store.newBucket();
+        try (Store limited = user(
+                store,
+                "{'Effect':'Allow','Action':'s3:*','Resource':'*'},{'Effect':'Deny','Action':'s3:GetObject','Resource':'arn:aws:s3:::*/secret'}")) {
+            adopt(store, bucket, limited, old, 0);
+
+            assertThat(command(store, 1, "adopt finish " + bucket)).contains("There is no proof", "secret");
+            assertThat(text(store, bucket, "open")).isEqualTo("1");
+            command(store, 0, "adopt abort --force " + bucket);
+        }
+    }
+
+    @Test
+    void aStartThatCannotWorkIsRefusedWithItsCause(Store store) {
+        String remote = remote(store, store);
+        String full = store.newBucket();
+        put(store, full, "key", "1");
+        String empty = store.newBucket();
+
+        assertThat(command(store, 1, "adopt start " + remote + "/" + empty + " " + full))
+                .contains("must be empty");
+        assertThat(command(store, 1, "adopt start " + remote + "/" + empty)).contains("this bucket itself");
+        assertThat(command(store, 1, "adopt start " + remote + "/missing-bucket " + empty))
+                .contains("NoSuchBucket");
+        assertThat(command(store, 1, "adopt start unknown/" + full + " " + empty))
+                .contains("unknown");
+        assertThat(command(store, 1, "adopt status " + empty)).contains("not adopting");
+    }
+}
