@@ -85,8 +85,7 @@ export const de: typeof en = {
   virtualHosts: "Buckets im Hostnamen statt im Pfad angeben",
   test: "Testen",
   answers: "Die Gegenstelle antwortet und kennt ihre Schlüssel.",
-  removeText:
-    "Änderungen, die zu dieser Gegenstelle repliziert werden sollen, warten weiter, und umziehende Buckets können nicht mehr von ihr lesen.",
+  removeText: "Änderungen, die zu dieser Gegenstelle repliziert werden sollen, warten weiter.",
   states: {
     current: "Aktuell",
     sending: "Überträgt",

@@ -82,8 +82,7 @@ export const en = {
   virtualHosts: "Name buckets in the host name, and not in the path",
   test: "Test",
   answers: "The remote answers and knows its keys.",
-  removeText:
-    "Changes that are to be replicated to this remote keep waiting.",
+  removeText: "Changes that are to be replicated to this remote keep waiting.",
   states: {
     current: "Up to date",
     sending: "Sending",

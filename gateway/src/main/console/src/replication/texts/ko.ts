@@ -84,7 +84,7 @@ export const ko: typeof en = {
   virtualHosts: "버킷을 경로 대신 호스트 이름에 지정",
   test: "테스트",
   answers: "원격 저장소가 응답하며 키가 유효합니다.",
-  removeText: "이 원격 저장소로 복제될 변경 사항은 계속 대기하며, 이전 중인 버킷은 더 이상 이곳에서 읽을 수 없습니다.",
+  removeText: "이 원격 저장소로 복제될 변경 사항은 계속 대기합니다.",
   states: {
     current: "최신 상태",
     sending: "전송 중",
