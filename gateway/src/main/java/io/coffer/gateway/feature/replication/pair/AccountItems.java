@@ -153,7 +153,15 @@ record AccountItems(MetadataService metadata, NamedFields values) implements Ite
         if (account != null && account.root()) {
             throw new PairException("the root account is never deleted");
         }
-        metadata.submit(new AccountCommand.DeleteAccount(new AccountId(id)));
+        try {
+            metadata.submit(new AccountCommand.DeleteAccount(new AccountId(id)));
+        } catch (RefusedException e) {
+            // A bucket may keep the account for long, and its password must not work meanwhile.
+            if (account != null && account.enabled()) {
+                metadata.submit(new AccountCommand.SetAccountEnabled(account.id(), false));
+            }
+            throw e;
+        }
     }
 
     @Override

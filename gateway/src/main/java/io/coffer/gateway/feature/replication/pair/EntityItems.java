@@ -142,6 +142,27 @@ record EntityItems(EntityKind kind, MetadataService metadata, InstantSource cloc
         Entity stored = find(id);
         ItemFields current = fields(stored);
         ItemFields wanted = change.over(current);
+        try {
+            put(id, stored, wanted);
+        } catch (RefusedException e) {
+            if (current != null
+                    && !revoked(current, wanted).differences(current).isEmpty()) {
+                put(id, stored, revoked(current, wanted));
+            }
+            throw e;
+        }
+    }
+
+    /** Takes only the changes that end an access. They must not wait for a name, a group or a policy that is refused. */
+    private static ItemFields revoked(ItemFields current, ItemFields wanted) {
+        return current.copy()
+                .flag("disabled", current.has("disabled") || wanted.has("disabled"))
+                .set("password", current.has("password") ? wanted.find("password") : null)
+                .set("sessions", wanted.find("sessions"));
+    }
+
+    private void put(String id, @Nullable Entity stored, ItemFields wanted) throws RefusedException, RequestException {
+        ItemFields current = fields(stored);
         EntityInfo info = new EntityInfo(
                 id,
                 new AccountId(wanted.get("account")),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.AccountCommand;
+import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.ObjectLock;
@@ -266,6 +267,43 @@ class PairTest {
         a.settle();
         assertEqualSites();
         assertThat(b.flows).containsOnlyKeys("photos");
+    }
+
+    @Test
+    void aDeletedAccountIsDisabledWhileItsBucketKeepsIt() throws Exception {
+        b.group.given().object(b.bucket("photos"), "key", 1);
+        a.buckets.delete(a.bucket("photos"));
+        a.tell(new IdentityCommand.DeleteEntity(
+                "AIDAalice", a.user("alice").info().revision(), true));
+        a.tell(new AccountCommand.DeleteAccount(ACME));
+        a.settle();
+
+        assertThat(b.group.ask(new AccountQuery.GetAccount(ACME)).account().enabled())
+                .isFalse();
+        assertThat(AccountItems.all(a.metadata)).hasSize(1);
+    }
+
+    @Test
+    void aRevocationDoesNotWaitForARefusedChangeOfTheSameUser() throws Exception {
+        a.put(a.user("alice").withPassword(new Password("hash", 1, false, 0, 0, 0)));
+        a.settle();
+        a.put(new Group(a.info(ACME, EntityKind.GROUP, "A", "staff")));
+        b.put(new Group(b.info(ACME, EntityKind.GROUP, "B", "staff")));
+        a.put(a.user("alice").join("AGPAA"));
+        a.settle();
+
+        a.put(a.user("alice").withEnabled(false).withPassword(null));
+        a.settle();
+
+        assertThat(b.user("alice").enabled()).isFalse();
+        assertThat(b.user("alice").password()).isNull();
+        assertThat(a.problems()).anyMatch(problem -> problem.contains("alice"));
+
+        b.tell(new IdentityCommand.DeleteEntity(
+                "AGPAB", b.entity("AGPAB").info().revision(), true));
+        a.settle();
+        assertEqualSites();
+        assertThat(b.user("alice").groups()).containsExactly("AGPAA");
     }
 
     @Test
