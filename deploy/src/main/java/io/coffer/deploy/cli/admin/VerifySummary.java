@@ -98,6 +98,9 @@ final class VerifySummary {
         if (count("vanished") > 0) {
             lines.add("Deleted or replaced while being checked: " + count("vanished") + ".");
         }
+        if (count("tiered") > 0) {
+            lines.add("Not checked: the bytes that " + count("tiered") + " of them have in remote tiers.");
+        }
         if (count("skippedUploads") > 0) {
             lines.add("Not checked: the parts of " + VerifyText.count(count("skippedUploads"), "open upload")
                     + ". That needs 'admin upgrade finish'.");

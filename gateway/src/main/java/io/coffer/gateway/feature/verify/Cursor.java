@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.verify;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import java.util.Objects;
@@ -47,9 +48,18 @@ public record Cursor(
         }
     }
 
-    /** A subject whose bytes before {@code offset} have been checked, with what was found in them. */
-    public record Unfinished(long offset, @Nullable Damage damage) {
-        static final Unfinished START = new Unfinished(0, null);
+    /**
+     * A subject whose bytes before {@code offset} have been checked, with what was found in them.
+     *
+     * @param tiered true if some of them are in a remote tier, and otherwise null, so that earlier releases understand the token
+     */
+    public record Unfinished(
+            long offset,
+            @Nullable Damage damage,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Boolean tiered) {
+        static final Unfinished START = new Unfinished(0, null, null);
     }
 
     /** A place in the list of a disk's chunks: behind an extent, or at the beginning. */

@@ -18,6 +18,8 @@ public final class Report {
         DEGRADED,
         INCONSISTENT,
         LOST,
+        /** Versions and parts without damage that have bytes in a remote tier, which is not read. */
+        TIERED,
         /** Versions and parts that were deleted before they had a verdict. */
         VANISHED,
         /** Uploads whose parts cannot be looked up before the cluster's upgrade is finished. */
@@ -67,12 +69,12 @@ public final class Report {
         disks.add(finding);
     }
 
-    /** Records a verdict. A subject without damage is whole. */
-    void judge(String bucket, Subject subject, @Nullable Damage damage) {
+    /** Records a verdict. A subject without damage is whole, unless it has bytes in a remote tier. */
+    void judge(String bucket, Subject subject, @Nullable Damage damage, boolean isTiered) {
         add(subject.upload() == null ? Count.VERSIONS : Count.PARTS, 1);
         add(
                 switch (damage == null ? Verdict.WHOLE : damage.worst().verdict()) {
-                    case WHOLE -> Count.WHOLE;
+                    case WHOLE -> isTiered ? Count.TIERED : Count.WHOLE;
                     case DEGRADED -> Count.DEGRADED;
                     case INCONSISTENT -> Count.INCONSISTENT;
                     case LOST -> Count.LOST;

@@ -35,7 +35,7 @@ final class SubjectCheck implements BucketWalk.Visitor {
                 if (damage == null
                         || lookups.isIn(
                                 bucket, subject, damage.offset(), damage.worst().extentId())) {
-                    report.judge(bucket.qualifiedName(), subject, damage);
+                    report.judge(bucket.qualifiedName(), subject, damage, at.tiered() != null);
                     return null;
                 }
                 at = Unfinished.START;
@@ -58,10 +58,14 @@ final class SubjectCheck implements BucketWalk.Visitor {
             throws RequestException {
         long offset = from.offset();
         Damage damage = from.damage();
+        Boolean tiered = from.tiered();
         for (DataRun run : runs) {
             allowance.step();
-            if (run instanceof DataRun.ExtentRun(ExtentSlice slice)
-                    && !slice.volume().isTier()) {
+            boolean isRemote = run instanceof DataRun.ExtentRun(ExtentSlice slice)
+                    && slice.volume().isTier();
+            if (isRemote) {
+                tiered = true;
+            } else if (run instanceof DataRun.ExtentRun(ExtentSlice slice)) {
                 ExtentHealth health = extents.check(slice);
                 if (health.verdict() != Verdict.WHOLE) {
                     if (!lookups.isIn(bucket, subject, offset, health.extentId())) {
@@ -73,11 +77,11 @@ final class SubjectCheck implements BucketWalk.Visitor {
                 }
             }
             offset += run.length();
-            report.add(Report.Count.OBJECT_BYTES, run.length());
+            report.add(Report.Count.OBJECT_BYTES, isRemote ? 0 : run.length());
             if (allowance.isSpent()) {
                 break;
             }
         }
-        return new Unfinished(offset, damage);
+        return new Unfinished(offset, damage, tiered);
     }
 }

@@ -15,6 +15,7 @@ import io.coffer.common.erasure.Striping;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VersionId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -213,6 +214,19 @@ class VerifierTest extends ShelvedObjects {
         assertThat(verify(EVERYTHING)).isEmpty();
         assertThat(count(Count.WHOLE)).isOne();
         assertThat(store.reported).isEmpty();
+    }
+
+    @Test
+    void aVersionWithBytesInARemoteTierIsNeitherWholeNorLost() throws Exception {
+        ExtentSlice remote = new ExtentSlice(
+                ExtentId.create(System.currentTimeMillis(), random), VolumeId.ofTier(1), GROUP, 100, 0, 100);
+        put("tiered", remote, extent(copies, 10));
+        put("whole", extent(copies, 1));
+
+        assertThat(verify(EVERYTHING)).isEmpty();
+
+        assertThat(List.of(count(Count.WHOLE), count(Count.TIERED), count(Count.OBJECT_BYTES)))
+                .containsExactly(1L, 1L, 11L);
     }
 
     @Test
