@@ -25,6 +25,9 @@ public final class AccountKeys {
     /** The description that tells the key given at the start from those made later. */
     public static final String ROOT_KEY = "root credentials";
 
+    /** The description of the key that a pairing makes. It belongs to its site, and ends with the pairing. */
+    public static final String PAIR_KEY = "the other site of the pair";
+
     /** Ids are random; more collisions than this in a row are something else. */
     private static final int MAX_ATTEMPTS = 5;
 

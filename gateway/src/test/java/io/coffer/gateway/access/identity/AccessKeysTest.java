@@ -85,6 +85,24 @@ final class AccessKeysTest extends IdentityFixture {
     }
 
     @Test
+    void theKeyOfAPairingKeepsTheDescriptionByWhichItIsDeleted() throws Exception {
+        AccountKeys accounts = new AccountKeys(
+                new MetadataService(group, clock, Random::new, Duration.ofMillis(50)), sealer, new SecureRandom());
+        String id = accounts.createKey(root.id(), AccountKeys.PAIR_KEY).accessKey();
+        AccessKey ofPair = here.keys().find(id).orElseThrow().key();
+
+        assertThatThrownBy(() -> here.keys().change(OPERATOR, ofPair, key -> key.withDescription("west")))
+                .hasMessageContaining("belongs to the key of a pairing");
+        assertThatThrownBy(() -> here.keys()
+                        .create(
+                                OPERATOR,
+                                root.id(),
+                                "",
+                                new AccessKeys.Wanted("", "", "", AccountKeys.PAIR_KEY, "", 0, true)))
+                .hasMessageContaining("belongs to the key of a pairing");
+    }
+
+    @Test
     void aRootKeyWhoseIdIsTakenLeavesTheOneBeforeIt() throws Exception {
         AccountKeys accounts = new AccountKeys(
                 new MetadataService(group, clock, Random::new, Duration.ofMillis(50)), sealer, new SecureRandom());

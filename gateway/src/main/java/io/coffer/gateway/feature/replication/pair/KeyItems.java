@@ -48,7 +48,7 @@ record KeyItems(MetadataService metadata, SecretSealer sealer) implements ItemKi
     private static boolean isOfSite(AccessKey key, AccountId root) {
         return key.account().equals(root)
                 && key.user().isEmpty()
-                && List.of(AccountKeys.ROOT_KEY, Pairing.KEY_DESCRIPTION).contains(key.description());
+                && List.of(AccountKeys.ROOT_KEY, AccountKeys.PAIR_KEY).contains(key.description());
     }
 
     private boolean isOfSite(AccessKey key) throws RefusedException, RequestException {

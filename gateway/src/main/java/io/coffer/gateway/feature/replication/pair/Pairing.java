@@ -18,9 +18,6 @@ import tools.jackson.databind.json.JsonMapper;
  * @param sealedSalt the key of the fingerprints in the {@link Ledger}, sealed with the cluster key
  */
 record Pairing(String id, PairMember peer, boolean preferred, String accessKey, String sealedSalt, long sinceMillis) {
-    /** Marks the keys that a pairing makes. They belong to their site. */
-    static final String KEY_DESCRIPTION = "the other site of the pair";
-
     static NamedValue<Optional<Pairing>, RequestException> stored(MetadataService metadata) {
         return new NamedValue<>(metadata, ValueNames.PAIR, Optional.empty(), Pairing::decode, Pairing::encode);
     }
