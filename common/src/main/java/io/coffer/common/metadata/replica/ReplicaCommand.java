@@ -35,6 +35,26 @@ public sealed interface ReplicaCommand<R extends Reply> extends BucketGroupComma
             ObjectVersion version,
             @Nullable Payload payload,
             boolean adopts) implements ReplicaCommand<Reply.Done> {
+        /** The id and the date follow from the sequence and the provenance, as they do in the stored version. */
+        public PutReplica {
+            long sequence = version.version().sequence();
+            version = new ObjectVersion(
+                    version.key(),
+                    version.provenance().id(sequence),
+                    version.nullVersion(),
+                    false,
+                    version.deleteMarker(),
+                    version.owner(),
+                    version.etag(),
+                    version.size(),
+                    TimeUnit.MICROSECONDS.toMillis(sequence),
+                    version.parts(),
+                    version.checksum(),
+                    version.attributes(),
+                    0,
+                    version.provenance());
+        }
+
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
             ReplicaMessages.PutReplica.Builder m = envelope.getPutReplicaBuilder()

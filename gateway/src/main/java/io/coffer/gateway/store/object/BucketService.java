@@ -5,11 +5,13 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.SystemGroupQuery;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.BucketDocumentReply;
 import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.BucketReply;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.BucketsReply;
@@ -258,8 +260,17 @@ public final class BucketService {
 
     /** The bucket as it is stored by now, past the cache; empty once it is deleted. */
     public Optional<Bucket> find(BucketId id) throws RequestException {
+        return find(new BucketQuery.GetBucketById(id));
+    }
+
+    /** The bucket with this name in any spelling and any state. */
+    public Optional<Bucket> find(BucketName name) throws RequestException {
+        return find(new BucketQuery.GetBucket(name.folded()));
+    }
+
+    private Optional<Bucket> find(SystemGroupQuery<BucketReply> query) throws RequestException {
         try {
-            return Optional.of(metadata.query(new BucketQuery.GetBucketById(id)).bucket());
+            return Optional.of(metadata.query(query).bucket());
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_BUCKET) {
                 return Optional.empty();
@@ -268,7 +279,8 @@ public final class BucketService {
         }
     }
 
-    private @Nullable BucketDocumentReply stored(Bucket bucket, DocumentKind kind)
+    /** A document as it is stored now; null if the bucket has none. */
+    public @Nullable BucketDocumentReply stored(Bucket bucket, DocumentKind kind)
             throws RefusedException, RequestException {
         try {
             return metadata.query(new BucketQuery.GetBucketDocument(bucket.id(), kind));

@@ -1,13 +1,12 @@
 package io.coffer.gateway.feature.replication.pair;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketDocumentReply;
 import io.coffer.common.metadata.bucket.BucketName;
-import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.BucketsReply;
@@ -88,23 +87,10 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
         return all().stream().map(BucketItems::idOf).toList();
     }
 
-    private @Nullable Bucket named(BucketName name) throws RefusedException, RequestException {
-        try {
-            return parts.metadata()
-                    .query(new BucketQuery.GetBucket(name.folded()))
-                    .bucket();
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_BUCKET) {
-                return null;
-            }
-            throw e;
-        }
-    }
-
     /** A bucket that is being deleted still exists, because its deletion may be refused. */
     @Nullable
     Bucket find(String id) throws RefusedException, RequestException {
-        Bucket bucket = named(nameIn(id));
+        Bucket bucket = parts.buckets().find(nameIn(id)).orElse(null);
         return bucket != null
                         && bucket.state() != Bucket.State.CREATING
                         && idOf(bucket).equals(id)
@@ -147,18 +133,9 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
     }
 
     private @Nullable ByteBuffer document(Bucket bucket, DocumentKind kind) throws RefusedException, RequestException {
-        try {
-            return bucket.settings().revisionOf(kind) == 0
-                    ? null
-                    : parts.metadata()
-                            .query(new BucketQuery.GetBucketDocument(bucket.id(), kind))
-                            .content();
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
-                return null;
-            }
-            throw e;
-        }
+        BucketDocumentReply stored =
+                bucket.settings().revisionOf(kind) == 0 ? null : parts.buckets().stored(bucket, kind);
+        return stored == null ? null : stored.content();
     }
 
     private ItemFields addLinks(ItemFields fields, Bucket bucket, @Nullable ByteBuffer stored) throws RequestException {
