@@ -46,7 +46,7 @@ export function ChangeTier({ action, name, onClose }: { action: Action; name: st
       destructive={action !== "resume"}
       confirmWith={action === "resume" ? undefined : name}
       onClose={onClose}
-      onSubmit={() => answer(call(name))}
+      onSubmit={() => call(name)}
       command={shell(`coffer admin tier ${action}`, name)}
     >
       <Text size="sm">{text}</Text>
