@@ -199,6 +199,11 @@ class RestoreObjectIT {
                 store.request("POST", "/" + bucket + "/cold?restore")
                         .body("<RestoreRequest/>")
                         .send());
+        assertThat(store.admin("PUT", "/v1/tiers/TYPO")
+                        .body("{\"place\": \"self/tier/typo\", \"remoteClass\": \"UNKNOWN\"}")
+                        .send()
+                        .text())
+                .contains("InvalidStorageClass");
         assertRefused(400, "InvalidStorageClass", () -> put(store, bucket, "k", new byte[1], "DEEP_ARCHIVE"));
         try (Store stranger = store.newAccount()) {
             assertRefused(403, "AccessDenied", restore(stranger, bucket, "cold", 1));

@@ -46,6 +46,10 @@ public record TierOwner(String cluster, String storageClass, String tier, String
     }
 
     void write(TierBucket bucket) throws RemoteException, RequestException {
+        write(bucket, "");
+    }
+
+    void write(TierBucket bucket, String remoteClass) throws RemoteException, RequestException {
         byte[] bytes = JsonMapper.shared().writeValueAsBytes(this);
         Checksummer md5 = Md5.newChecksummer();
         md5.update(ByteBuffer.wrap(bytes));
@@ -55,7 +59,7 @@ public record TierOwner(String cluster, String storageClass, String tier, String
                         bytes.length,
                         Base64.getEncoder().encodeToString(md5.digest()),
                         () -> new ByteArrayInputStream(bytes),
-                        "",
+                        remoteClass,
                         Map.of()));
     }
 

@@ -126,7 +126,13 @@ public final class Tiers implements Measured {
                 String.valueOf(metadata.query(new ClusterQuery.GetClusterId()).cluster());
         TierBucket bucket = bucketOf(defined);
         bucket.list("");
-        new TierOwner(cluster, defined.name(), idOf(defined), token).write(bucket);
+        TierOwner owner = new TierOwner(cluster, defined.name(), idOf(defined), token);
+        String remoteClass = Objects.requireNonNull(defined.tier()).remoteClass();
+        if (!remoteClass.isEmpty()) {
+            // This tests that the remote has the class. The record is read often, so it does not stay there.
+            owner.write(bucket, remoteClass);
+        }
+        owner.write(bucket);
         TierState.Claim claim = new TierState.Claim(token, metadata.idClock().millis(), rescue);
         change(defined, state -> state.with(claim).withSweepDue().withProblem(""));
         checks.remove(defined.id());
