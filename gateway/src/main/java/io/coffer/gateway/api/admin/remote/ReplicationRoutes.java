@@ -247,9 +247,13 @@ public final class ReplicationRoutes {
 
     private void stop(AdminRequest request) throws AdminException, RequestException {
         Bucket bucket = buckets.allowed(request);
-        replications.remove(
-                bucket,
-                destination(request, replications.of(bucket).configured()).bucket());
+        RemoteBucket to =
+                destination(request, replications.of(bucket).configured()).bucket();
+        if (to.isPaired()) {
+            throw AdminException.invalid(
+                    "the replication to " + to + " belongs to the pair, and ends only with 'coffer admin pair stop'");
+        }
+        replications.remove(bucket, to);
     }
 
     private void resync(AdminRequest request) throws AdminException, RequestException {

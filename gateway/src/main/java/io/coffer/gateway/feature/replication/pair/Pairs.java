@@ -332,7 +332,7 @@ public final class Pairs implements Measured {
                                     ? " and " + (clashes.size() - MAX_LISTED_CLASHES) + " more"
                                     : "")
                             + (merges
-                                    ? ""
+                                    ? ". They cannot be joined, so delete or rename each at one of the sites"
                                     : ". With --merge, tenants are joined, and so are buckets that have the same owner and region"));
         }
     }
