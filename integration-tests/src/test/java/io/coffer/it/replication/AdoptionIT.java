@@ -159,6 +159,16 @@ class AdoptionIT {
     }
 
     @Test
+    void aStartNeedsTheS3AddressOfTheRemote(Store store) {
+        String keys = "\"accessKey\": \"%s\", \"secretKey\": \"%s\"".formatted(store.accessKey(), store.secretKey());
+        assertThat(store.admin("PUT", "/v1/remotes/" + store.freshName())
+                        .body("{\"endpoint\": \"" + store.adminEndpoint() + "\", " + keys + "}")
+                        .send()
+                        .text())
+                .contains("must be the S3 address");
+    }
+
+    @Test
     void aStartThatCannotWorkIsRefusedWithItsCause(Store store) {
         String remote = remote(store, store);
         String full = store.newBucket();
@@ -170,6 +180,8 @@ class AdoptionIT {
         assertThat(command(store, 1, "adopt start " + remote + "/" + empty)).contains("this bucket itself");
         assertThat(command(store, 1, "adopt start " + remote + "/missing-bucket " + empty))
                 .contains("NoSuchBucket");
+        assertThat(command(store, 1, "adopt start " + remote + "/" + full + " not-created"))
+                .contains("this cluster has no bucket 'not-created'");
         assertThat(command(store, 1, "adopt start unknown/" + full + " " + empty))
                 .contains("unknown");
         assertThat(command(store, 1, "adopt status " + empty)).contains("not adopting");

@@ -20,6 +20,7 @@ import tools.jackson.databind.node.ArrayNode;
 final class AdoptCommand extends Noun {
     private static final List<String> COLUMNS =
             List.of("bucket", "source", "state", "versions", "bytes", "copiedBytes", "writeBack", "failure");
+    private static final List<String> STUCK = List.of("failing", "interrupted");
     private static final Duration POLL = Duration.ofMillis(500);
 
     @Command(
@@ -41,7 +42,13 @@ final class AdoptCommand extends Noun {
                     boolean oneWay)
             throws AdminFailure {
         String into = bucket.isEmpty() ? source.replaceFirst("/$", "").replaceFirst(".*/", "") : bucket;
-        send("PUT", Map.of("source", source, "oneWay", oneWay), "buckets", into, "adoption");
+        try {
+            send("PUT", Map.of("source", source, "oneWay", oneWay), "buckets", into, "adoption");
+        } catch (AdminFailure e) {
+            throw e.code().equals("NoSuchBucket")
+                    ? new AdminFailure("this cluster has no bucket '" + into + "'; create it first", e.code())
+                    : e;
+        }
         if (!admin.printsJson()) {
             admin.print("Clients can use the bucket " + into
                     + " here from now on. 'coffer admin adopt status' shows the progress of the copy.");
@@ -60,8 +67,13 @@ final class AdoptCommand extends Noun {
                     ? client.list(Map.of(), "adoptions")
                     : JsonMapper.shared().createArrayNode().add(client.get("buckets", bucket, "adoption"));
             admin.print(all, COLUMNS);
-            all.forEach(one -> ReplicationCommand.printFailed(
-                    admin, one, one.path("source").asString()));
+            for (JsonNode one : all) {
+                ReplicationCommand.printFailed(admin, one, one.path("source").asString());
+                if (!admin.printsJson() && STUCK.contains(one.path("writeBack").asString())) {
+                    admin.print("\nNew writes do not reach the old store. 'coffer admin replication status "
+                            + one.path("bucket").asString() + "' shows the cause.");
+                }
+            }
         }
         return 0;
     }

@@ -208,6 +208,12 @@ public final class RemoteRoutes {
         try (RemoteClient client = remotes.open(remote)) {
             client.test();
         } catch (RemoteException e) {
+            if (e.status() != 0 && e.status() < 500 && e.code().isEmpty()) {
+                throw AdminException.remoteFailed(
+                        remote.name(),
+                        new RemoteException("its answer (status " + e.status()
+                                + ") is not one of S3. The endpoint must be the S3 address, not that of a console."));
+            }
             throw AdminException.remoteFailed(remote.name(), e);
         }
     }

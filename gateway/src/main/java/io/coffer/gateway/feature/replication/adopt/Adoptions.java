@@ -215,7 +215,7 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
     public void abort(Bucket bucket, Status status, boolean force) throws RequestException {
         require(
                 force || (status.writeBack() != null && status.writeBack().isCurrent()),
-                "The old store may lack writes that clients have made here. Stop the clients and wait for the write-back, or use force.");
+                "The old store may lack writes that clients have made here. Stop the clients and wait for the write-back, or force the abort (--force).");
         change(bucket, adoption -> adoption.with(Adoption.Stage.ABORTING, adoption.askedMillis()));
     }
 
