@@ -58,7 +58,7 @@ final class AccessLayer {
         newBuckets = new NewBuckets(metadata, profiles);
         hosts = new Hosts(profiles, settings.s3().baseDomains());
         blocks = new AccountBlocks(metadata, clock);
-        facts = new StoredFacts(metadata, store.documents, blocks, store.keys, profiles);
+        facts = new StoredFacts(metadata, store.objects.lookup(), store.documents, blocks, store.keys, profiles);
         shares = Shares.of(settings.s3().maxConnections(), store.buckets::tenantOf);
         authorizer = new Authorizer(facts, shares);
         acls = new AccessLists(metadata, store.documents, new KnownAccounts(metadata), new PublicAccess(facts));

@@ -142,6 +142,65 @@ class AdoptionIT {
     }
 
     @Test
+    void aWriteBackKeepsAnObjectThatIsReplacedAtTheOldStoreDuringItsCopy(Store store) {
+        String old = store.newBucket();
+        multipart(store, old, "key", Map.of(), 1, 5 * MIB, 1000);
+        String bucket = store.newBucket();
+        adopt(store, bucket, store, old, MIB);
+        awaitAdoption(store, bucket, "copying");
+
+        put(store, old, "key", "replaced");
+        awaitAdoption(store, bucket, "proved");
+        awaitState(store, bucket, "current");
+
+        assertThat(text(store, old, "key")).isEqualTo("replaced");
+        assertThat(text(store, bucket, "key")).isEqualTo("replaced");
+    }
+
+    private static void awaitAdoption(Store store, String bucket, String state) {
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(store.admin("GET", "/v1/buckets/" + bucket + "/adoption")
+                                .send()
+                                .text())
+                        .containsPattern("\"state\": ?\"" + state));
+    }
+
+    @Test
+    void aWriteBackDestroysNoUncopiedVersionOnceVersioningIsEnabled(Store store) {
+        String old = store.newBucket();
+        multipart(store, old, "key", Map.of(), 1, 5 * MIB, 1000);
+        String bucket = store.newBucket();
+        adopt(store, bucket, store, old, MIB);
+        store.s3()
+                .putBucketVersioning(
+                        put -> put.bucket(bucket).versioningConfiguration(versioning -> versioning.status("Enabled")));
+
+        put(store, bucket, "key", "new");
+        awaitState(store, bucket, "current");
+        command(store, 0, "adopt finish " + bucket);
+
+        assertThat(text(store, old, "key")).isEqualTo("new");
+        assertThat(ok(store.request("GET", "/" + bucket + "/key?versionId=null").send())
+                        .body())
+                .hasSize(5 * MIB + 1000);
+    }
+
+    @Test
+    void aPolicySeesTheTagsOfAnObjectThatIsNotKnownYet(Store store) {
+        String old = store.newBucket();
+        String bucket = store.newBucket();
+        adopt(store, bucket, store, old, 0);
+        awaitAdoption(store, bucket, "proved");
+        tag(store, old, "key", put(store, old, "key", "1"), "open");
+
+        try (Store reader = user(
+                store,
+                "{'Effect':'Allow','Action':'s3:GetObject','Resource':'*','Condition':{'StringEquals':{'s3:ExistingObjectTag/t':'open'}}}")) {
+            assertThat(text(reader, bucket, "key")).isEqualTo("1");
+        }
+    }
+
+    @Test
     void anUnreadableObjectIsNamedAndPreventsTheProof(Store store) {
         String old = store.newBucket();
         put(store, old, "open", "1");

@@ -41,9 +41,20 @@ public final class StoredFacts implements ResourceFacts {
             AccountBlocks blocks,
             KeyStore keys,
             SwitchSource switches) {
+        this(metadata, new ObjectLookup(metadata), documents, blocks, keys, switches);
+    }
+
+    /** @param lookup that of the requests, which also finds the versions of an adopted store */
+    public StoredFacts(
+            MetadataService metadata,
+            ObjectLookup lookup,
+            BucketDocuments documents,
+            AccountBlocks blocks,
+            KeyStore keys,
+            SwitchSource switches) {
         this.switches = switches;
         this.metadata = metadata;
-        this.lookup = new ObjectLookup(metadata);
+        this.lookup = lookup;
         this.documents = documents;
         this.blocks = blocks;
         this.keys = keys;

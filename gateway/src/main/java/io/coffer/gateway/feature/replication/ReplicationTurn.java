@@ -25,6 +25,7 @@ import io.coffer.gateway.feature.replication.transfer.SetAside;
 import io.coffer.gateway.feature.replication.transfer.Transfers;
 import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.gateway.store.change.Turn;
+import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.object.StoredVersions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -205,7 +206,8 @@ final class ReplicationTurn {
                 work = pace -> send(link, change.key(), change.version(), isNew, change.millis(), pace);
             } else if (link instanceof ForeignLink old
                     && destination.kind() == ReplicationDestination.Kind.WRITE_BACK
-                    && bucket.versioning() == Versioning.UNVERSIONED) {
+                    && bucket.versioning() == Versioning.UNVERSIONED
+                    && change.cause() == ObjectChange.Cause.BY_CLIENT) {
                 work = _ -> deleteAt(old, change.key());
             } else {
                 continue;
@@ -317,11 +319,22 @@ final class ReplicationTurn {
         return () -> progress = progress.with(progress.setAside().plus(failure, now()));
     }
 
-    /** The old store of an adoption has the bytes that are absent here, and every other destination needs them. */
+    /**
+     * The old store of an adoption has the bytes that are absent here, and every other destination needs them. A write to the old store may replace its null
+     * version, so that one is copied first if this bucket keeps it.
+     */
     private ObjectVersion withBytes(ObjectVersion version) throws RequestException {
-        return destination.kind() == ReplicationDestination.Kind.WRITE_BACK
-                ? version
-                : parts.site().objects().lookup().withBytes(bucket, version);
+        ObjectService objects = parts.site().objects();
+        if (destination.kind() != ReplicationDestination.Kind.WRITE_BACK) {
+            return objects.lookup().withBytes(bucket, version);
+        }
+        ObjectVersion older = version.nullVersion() || version.provenance().source() == Provenance.Source.ADOPTION
+                ? null
+                : objects.versions().find(bucket, version.key(), VersionSelector.NULL);
+        if (older != null) {
+            objects.lookup().withBytes(bucket, older);
+        }
+        return version;
     }
 
     /** The old store of an unversioned bucket must not keep an object that clients have deleted here. */

@@ -6,6 +6,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.identity.CountReply;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
@@ -173,7 +174,7 @@ public final class ReplicaRules {
                     || replaced.sequence() > given.version().sequence()) {
                 return FindSeen.Seen.SKIPPED;
             }
-            versions.remove(replaced, false);
+            dropping(scope, given.key()).remove(replaced, false);
         } else if (!given.nullVersion() && scope.partition().settings().versioning() == Versioning.UNVERSIONED) {
             throw new RefusedException(Refusal.INVALID_BUCKET_STATE);
         }
@@ -251,7 +252,7 @@ public final class ReplicaRules {
     }
 
     private static void drop(PartitionScope scope, ReplicaCommand.DropAbsent c) throws RefusedException {
-        KeyVersions versions = new KeyVersions(scope, c.key());
+        KeyVersions versions = dropping(scope, c.key());
         StoredVersion version = versions.find(new VersionSelector.Exact(c.version()));
         if (version != null && version.provenance().absent()) {
             versions.remove(version.withAttributes(version.attributes().withLock(VersionLock.NONE)), false);
@@ -263,6 +264,11 @@ public final class ReplicaRules {
                                     new SourceEntry(
                                             c.key(), version.provenance().foreignId())));
         }
+    }
+
+    /** These removals follow the old store, so they must not be written back to it as those of a client are. */
+    private static KeyVersions dropping(PartitionScope scope, String key) {
+        return new KeyVersions(scope, key, ObjectChange.Cause.BY_PURGE);
     }
 
     private static Reply forget(Transaction tx, BucketId bucket) {
