@@ -132,6 +132,26 @@ class PutBucketReplicationIT {
     }
 
     @Test
+    void itsAuthorCannotGetRoundADenialOfSomeKeysOrOfLocks(Store store) {
+        String source = lockable(store);
+        String copy = lockable(store);
+        String allow =
+                "{'Effect':'Allow','Action':'s3:*','Resource':'*'},{'Effect':'Deny','Action':'s3:%s','Resource':'arn:aws:s3:::%s'%s}";
+        String tagged = ",'Condition':{'StringEquals':{'s3:ExistingObjectTag/t':'secret'}}";
+        for (String policy : List.of(
+                allow.formatted("GetObject", source + "/secret/*", ""),
+                allow.formatted("GetObject", source + "/secret/*", tagged),
+                allow.formatted("PutObject", copy + "/secret/*", ""),
+                allow.formatted("PutObjectRetention", copy + "/secret/*", ""),
+                allow.formatted("PutObjectAcl", copy + "/secret/*", ""))) {
+            try (Store author = user(store, policy)) {
+                assertRefused(403, "AccessDenied", configure(author, source, rule(copy, ALL)));
+                ok(configure(author, source, rule(copy, "<Prefix>open/</Prefix>")));
+            }
+        }
+    }
+
+    @Test
     void itsAuthorMustBeAllowedToReadTheSourceAndToWriteTheDestination(Store store) {
         String source = versioned(store);
         String copy = versioned(store);

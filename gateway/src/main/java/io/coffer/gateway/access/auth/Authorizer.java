@@ -4,6 +4,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Permit;
+import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.access.share.PolicyMemory;
 import io.coffer.gateway.access.share.Shares;
@@ -94,6 +95,12 @@ public final class Authorizer implements AccessCheck {
             case Decision.Allowed(Permit permit) -> permit;
             case Decision.Refused(Supplier<String> why) -> throw denied(why.get());
         };
+    }
+
+    @Override
+    public boolean allowsAll(Request request, Set<String> actions, Bucket bucket, String prefix)
+            throws RequestException {
+        return new FolderAccess(this, resources).allowsAll(request, actions, bucket, prefix);
     }
 
     private static RequestException denied(String why) {

@@ -28,8 +28,12 @@ public final class FolderAccess {
 
     /** Only policies count. An answer that depends on the tags of an object is a no, because tags differ from object to object. */
     public boolean mayReadAll(Request request, Bucket bucket, String prefix) throws RequestException {
+        return allowsAll(request, READ, bucket, prefix);
+    }
+
+    boolean allowsAll(Request request, Set<String> actions, Bucket bucket, String prefix) throws RequestException {
         for (String key : samples(request, bucket, prefix)) {
-            if (!mayReadWhateverIsAt(request, bucket, key)) {
+            if (!allows(request, actions, bucket, key)) {
                 return false;
             }
         }
@@ -37,15 +41,19 @@ public final class FolderAccess {
     }
 
     /** The same for one key, and every object that will have it. */
-    public boolean mayReadWhateverIsAt(Request request, Bucket stored, String key) throws RequestException {
+    public boolean mayReadWhateverIsAt(Request request, Bucket bucket, String key) throws RequestException {
+        return allows(request, READ, bucket, key);
+    }
+
+    private boolean allows(Request request, Set<String> actions, Bucket stored, String key) throws RequestException {
         Bucket bucket = stored.withSettings(
                 stored.settings().with(new BucketSetting.OwnershipControls(ObjectOwnership.BUCKET_OWNER_ENFORCED)));
-        return Permit.ANY.equals(access.ask(question(request, bucket, key)));
+        return Permit.ANY.equals(access.ask(question(request, actions, bucket, key)));
     }
 
     /** The keys that stand for all keys under the prefix. */
     public Set<String> samples(Request request, Bucket bucket, String prefix) throws RequestException {
-        RequestFacts facts = new RequestFacts(question(request, bucket, prefix), resources, null, null);
+        RequestFacts facts = new RequestFacts(question(request, READ, bucket, prefix), resources, null, null);
         String tenant = request.identity() instanceof Identity.Signed signed
                 ? signed.account().tenant()
                 : "";
@@ -53,7 +61,7 @@ public final class FolderAccess {
         return KeySamples.under(everything, request.identity().rights(), resources.policy(bucket), facts);
     }
 
-    private static AccessQuestion question(Request request, Bucket bucket, String key) {
-        return new AccessQuestion(request, READ, new Target.ObjectTarget(bucket.name(), key), bucket, null);
+    private static AccessQuestion question(Request request, Set<String> actions, Bucket bucket, String key) {
+        return new AccessQuestion(request, actions, new Target.ObjectTarget(bucket.name(), key), bucket, null);
     }
 }

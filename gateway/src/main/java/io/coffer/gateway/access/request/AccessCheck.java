@@ -1,6 +1,8 @@
 package io.coffer.gateway.access.request;
 
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.core.error.RequestException;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,9 @@ public interface AccessCheck {
 
     /** AccessDenied when no part of the request can be allowed, whatever it will turn out to act on. */
     Permit requirePossible(AccessQuestion question) throws RequestException;
+
+    /** Whether policies allow the actions on every object that is or will be under a prefix, whatever its tags. */
+    boolean allowsAll(Request request, Set<String> actions, Bucket bucket, String prefix) throws RequestException;
 
     /** Whether who asks for what isn't there may be told so. */
     boolean mayKnowWhatIsMissing(AccessQuestion question) throws RequestException;

@@ -3,9 +3,7 @@ package io.coffer.gateway.feature.replication;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.ReplicationRule;
-import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Request;
-import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Choices;
@@ -22,6 +20,21 @@ import java.util.TreeSet;
 
 /** A rule hands the objects of a bucket to the destination, so its author must be allowed to read them and to write them there. */
 public final class ReplicationPermissions {
+    private static final Set<String> READ = Set.of("s3:GetObjectVersionForReplication", "s3:GetObject");
+
+    /** A replica brings its tags, its lock and its ACL, and nobody is asked when it goes to a bucket of this cluster. */
+    private static final Set<String> WRITE = Set.of(
+            ReplicaChecks.REPLICATE_OBJECT,
+            "s3:PutObject",
+            "s3:ReplicateDelete",
+            "s3:DeleteObject",
+            "s3:PutObjectTagging",
+            "s3:PutObjectVersionTagging",
+            "s3:PutObjectRetention",
+            "s3:PutObjectLegalHold",
+            "s3:PutObjectAcl",
+            "s3:PutObjectVersionAcl");
+
     private ReplicationPermissions() {}
 
     /** AccessDenied unless the sender of a request may give a bucket these rules. */
@@ -47,19 +60,10 @@ public final class ReplicationPermissions {
                     "Destination bucket must exist, and must belong to the same account.");
         }
         for (ReplicationRule rule : rules) {
-            String keys = Objects.requireNonNullElse(rule.filter().prefix(), "") + "*";
-            require(site, request, bucket, keys, Set.of("s3:GetObjectVersionForReplication", "s3:GetObject"));
+            String prefix = Objects.requireNonNullElse(rule.filter().prefix(), "");
+            require(site, request, bucket, prefix, READ);
             if (local != null) {
-                require(
-                        site,
-                        request,
-                        local,
-                        keys,
-                        Set.of(
-                                ReplicaChecks.REPLICATE_OBJECT,
-                                "s3:PutObject",
-                                "s3:ReplicateDelete",
-                                "s3:DeleteObject"));
+                require(site, request, local, prefix, WRITE);
             }
             if (Objects.equals(rule.selection().kmsObjects(), true)) {
                 site.encryption().requireDecryptAll(request, bucket);
@@ -67,16 +71,13 @@ public final class ReplicationPermissions {
         }
     }
 
-    private static void require(Site site, Request request, Bucket bucket, String keys, Set<String> actions)
+    private static void require(Site site, Request request, Bucket bucket, String prefix, Set<String> actions)
             throws RequestException {
-        if (site.access()
-                        .ask(new AccessQuestion(
-                                request, actions, new Target.ObjectTarget(bucket.name(), keys), bucket, null))
-                == null) {
+        if (!site.access().allowsAll(request, actions, bucket, prefix)) {
             throw new RequestException(
                     RequestError.ACCESS_DENIED,
-                    "This rule needs " + String.join(", ", new TreeSet<>(actions)) + " on arn:aws:s3:::" + bucket.name()
-                            + "/" + keys + ".");
+                    "This rule needs " + String.join(", ", new TreeSet<>(actions)) + " on all of arn:aws:s3:::"
+                            + bucket.name() + "/" + prefix + "*.");
         }
     }
 }
