@@ -31,6 +31,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
@@ -136,6 +137,31 @@ class PostReplicaIT {
         HeadObjectResponse head = store.s3().headObject(ask -> ask.bucket(vault).key("locked"));
         assertThat(head.objectLockRetainUntilDate()).isEqualTo(until);
         assertThat(head.objectLockLegalHoldStatusAsString()).isEqualTo("ON");
+    }
+
+    @Test
+    void aHoldThatComesFromAMinioIsSentOnWithItsVersion(Store store) {
+        String source = lockable(store);
+        String vault = lockable(store);
+        replicate(store, source, vault);
+        String target = "/" + source + "/key?versionId=" + UUID.randomUUID();
+        ok(store.request("PUT", target)
+                .header("x-minio-source-replication-request", "true")
+                .header("x-minio-source-mtime", Instant.now().toString())
+                .header("x-minio-source-etag", "c4ca4238a0b923820dcc509a6f75849b")
+                .body("1")
+                .send());
+        awaitState(store, source, "current");
+
+        ok(store.request("PUT", target)
+                .header("x-minio-source-replication-request", "true")
+                .header("x-amz-copy-source", target)
+                .header("x-amz-object-lock-legal-hold", "ON")
+                .send());
+        awaitState(store, source, "current");
+
+        assertThat(store.request("HEAD", "/" + vault + "/key").send().header("x-amz-object-lock-legal-hold"))
+                .isEqualTo("ON");
     }
 
     @Test

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param arrivedMillis the time at which it came from another store; 0 if it was made here
  * @param foreignId its id in a store with other ids, or the name of its entry in an adopted store; empty for none
  * @param absent whether its bytes are still in the store that its bucket adopts
- * @param revision the number of changes that clients of this cluster have made to its tags, lock and ACL
+ * @param revision the number of changes that clients of this cluster, or a MinIO, have made to its tags, lock and ACL
  */
 public record Provenance(
         Source source,

@@ -34,6 +34,10 @@ final class ReplicaMerge {
                                 newTags ? told.tags() : was.tags(),
                                 newHold ? told.hold() : was.hold(),
                                 newAcl ? told.acl() : was.acl())));
+        // A MinIO tells only this cluster, which has to send the change on. Another Coffer tells each site itself.
+        if (given.provenance().source() == Provenance.Source.MINIO && !merged.equals(ours)) {
+            after = after.withProvenance(after.provenance().revised());
+        }
         if (!merged.tags().equals(ours.tags())) {
             versions.replace(
                     after, merged.tags().isEmpty() ? ObjectChange.Kind.TAGS_DELETED : ObjectChange.Kind.TAGS_SET);
