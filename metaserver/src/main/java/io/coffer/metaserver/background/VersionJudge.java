@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * remembers of a key what the next version's fate depends on. Used by one thread.
  */
 final class VersionJudge {
+    /** The versions of another store come in any order. One that came after its delete marker had gone would be current again. */
+    private static final int FOREIGN_MARKER_DAYS = 30;
+
     private final LifecycleRules rules;
     private final LifecycleDay day;
     private final Predicate<ObjectVersion> unreplicated;
@@ -21,7 +24,7 @@ final class VersionJudge {
 
     private @Nullable String key;
 
-    /** When the last version shown was made. */
+    /** When the last version shown was made, or has arrived as a replica. */
     private long newerMillis;
 
     /** Versions shown of the key that are not its newest. */
@@ -63,7 +66,10 @@ final class VersionJudge {
             loneMarker = null;
             showNoncurrent(version, nowMillis);
         }
-        newerMillis = version.modifiedMillis();
+        // The sender chooses the date of a replica, and must not be able to shorten the life of older versions.
+        newerMillis = Math.max(
+                version.modifiedMillis(),
+                version.provenance().isReplica() ? version.provenance().arrivedMillis() : 0);
     }
 
     private void showNewest(ObjectVersion version, long nowMillis) {
@@ -71,7 +77,8 @@ final class VersionJudge {
             return;
         }
         if (version.deleteMarker()) {
-            loneMarker = version;
+            long arrived = version.provenance().arrivedMillis();
+            loneMarker = arrived == 0 || day.after(arrived, FOREIGN_MARKER_DAYS) <= nowMillis ? version : null;
             return;
         }
         if (rules.removesAllVersions(facts(version), nowMillis, day)) {
