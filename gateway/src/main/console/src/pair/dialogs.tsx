@@ -7,7 +7,15 @@ import { showFailure } from "../ui/notices";
 import { t } from "./texts";
 
 export function StartPair({ onClose }: { onClose: () => void }) {
-  const [form, setForm] = useState({ endpoint: "", accessKey: "", secretKey: "", address: "", ca: "", addressCa: "" });
+  const [form, setForm] = useState({
+    endpoint: "",
+    admin: "",
+    accessKey: "",
+    secretKey: "",
+    address: "",
+    ca: "",
+    addressCa: "",
+  });
   const [merge, setMerge] = useState(false);
   const field = (member: keyof typeof form) => ({
     value: form[member],
@@ -23,6 +31,7 @@ export function StartPair({ onClose }: { onClose: () => void }) {
       command={shell(
         "coffer admin pair start",
         form.endpoint,
+        ["--remote-admin", form.admin],
         ["--remote-key", form.accessKey],
         ["--address", form.address],
         form.ca !== "" && ["--remote-ca", "other.pem"],
@@ -32,6 +41,7 @@ export function StartPair({ onClose }: { onClose: () => void }) {
     >
       <Text size="sm">{t.startText}</Text>
       <TextInput label={t.endpoint} required data-autofocus {...field("endpoint")} />
+      <TextInput label={t.admin} required {...field("admin")} />
       <SimpleGrid cols={{ base: 1, xs: 2 }}>
         <TextInput label={t.accessKey} autoComplete="off" required {...field("accessKey")} />
         <PasswordInput label={t.secretKey} autoComplete="new-password" required {...field("secretKey")} />

@@ -16,6 +16,7 @@ export const de: typeof en = {
     "Dies aktiviert die Versionierung in allen Buckets beider Cluster. Die Betreiber jedes Clusters werden auch Betreiber des anderen.",
   submit: "Koppeln",
   endpoint: "S3-Adresse des anderen Clusters",
+  admin: "Admin-Adresse des anderen Clusters",
   address: "S3-Adresse dieses Clusters",
   addressHint: "Der andere Cluster muss sie erreichen können.",
   accessKey: "Zugriffsschlüssel eines Betreibers dort",

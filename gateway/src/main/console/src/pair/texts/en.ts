@@ -13,6 +13,7 @@ export const en = {
     "This enables versioning on all buckets of both clusters. The operators of each cluster become operators of the other.",
   submit: "Pair",
   endpoint: "S3 address of the other cluster",
+  admin: "Admin address of the other cluster",
   address: "S3 address of this cluster",
   addressHint: "The other cluster must be able to reach it.",
   accessKey: "Access key of an operator there",

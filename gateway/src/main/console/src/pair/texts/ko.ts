@@ -16,6 +16,7 @@ export const ko: typeof en = {
     "두 클러스터의 모든 버킷에서 버전 관리가 활성화됩니다. 각 클러스터의 운영자는 다른 클러스터의 운영자가 됩니다.",
   submit: "페어링",
   endpoint: "다른 클러스터의 S3 주소",
+  admin: "다른 클러스터의 관리 주소",
   address: "이 클러스터의 S3 주소",
   addressHint: "다른 클러스터에서 접근할 수 있어야 합니다.",
   accessKey: "그쪽 운영자의 액세스 키",

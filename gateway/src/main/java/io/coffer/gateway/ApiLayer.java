@@ -98,10 +98,14 @@ final class ApiLayer {
         FrontEnd sessionS3 = new SessionS3(s3, access.browsers);
 
         s3Address = firstOf(
-                        challenges, sites, links, minio::answerHealth, httpsOnly(minio::answerAdmin, pair(), iamAndSts))
+                        challenges,
+                        sites,
+                        links,
+                        minio::answerHealth,
+                        httpsOnly(minio::answerAdmin, pair(false), iamAndSts))
                 .before(s3);
         sitesAddress = challenges.before(sites.withoutS3());
-        adminAddress = firstOf(challenges, iamAndSts, new ConsoleFiles("/console"), sessionS3, keystone)
+        adminAddress = firstOf(challenges, pair(true), iamAndSts, new ConsoleFiles("/console"), sessionS3, keystone)
                 .before(admin());
     }
 
@@ -212,7 +216,7 @@ final class ApiLayer {
         return new MinioRequests(admin, admin::isOfNoBucket, access.hosts, parts.readiness());
     }
 
-    private PairService pair() {
+    private PairService pair(boolean atAdminAddress) {
         Authenticator authenticator = new Authenticator(settings.auth().ofAdmin(List.of("s3")), access.credentials);
         return new PairService(
                 ids,
@@ -221,7 +225,8 @@ final class ApiLayer {
                 features.pairs.answers(),
                 new PairedReplicas(features.pairs, features.replications.site(), store.buckets),
                 access.audit,
-                parts.clock());
+                parts.clock(),
+                atAdminAddress);
     }
 
     private QueryService iamAndSts() {

@@ -38,6 +38,12 @@ class PairIT {
                 admin(site, "account", "create", "twin");
             }
             assertThat(start(east, customer, east, false).text()).contains("FULL operator");
+            try (Store onlyS3 = new Store(west.endpoint(), west.endpoint(), west.accessKey(), west.secretKey());
+                    Store mixed =
+                            new Store(west.endpoint(), east.adminEndpoint(), west.accessKey(), west.secretKey())) {
+                assertThat(start(east, onlyS3, east, true).text()).contains("is started at the admin address");
+                assertThat(start(east, mixed, east, true).text()).contains("different clusters");
+            }
             assertThat(start(east, east, east, false).text()).contains("with itself");
             assertThat(start(east, west, east, false).text())
                     .contains("nothing was changed", "the bucket both", "the account twin");
@@ -112,6 +118,8 @@ class PairIT {
                         .writeValueAsString(Map.of(
                                 "endpoint",
                                 other.endpoint().toString(),
+                                "admin",
+                                other.adminEndpoint().toString(),
                                 "accessKey",
                                 other.accessKey(),
                                 "secretKey",

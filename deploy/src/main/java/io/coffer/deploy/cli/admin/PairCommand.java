@@ -42,6 +42,12 @@ final class PairCommand extends Noun {
                                     "The key of a FULL operator there. The secret key is read from the terminal or standard input. Neither is stored.")
                     String accessKey,
             @Option(
+                            names = "--remote-admin",
+                            paramLabel = "URL",
+                            required = true,
+                            description = "The admin address of the other cluster. This cluster calls it only now.")
+                    String remoteAdmin,
+            @Option(
                             names = "--address",
                             paramLabel = "URL",
                             required = true,
@@ -67,6 +73,8 @@ final class PairCommand extends Noun {
         Map<String, Object> members = given(
                 "endpoint",
                 endpoint,
+                "admin",
+                remoteAdmin,
                 "accessKey",
                 accessKey,
                 "address",

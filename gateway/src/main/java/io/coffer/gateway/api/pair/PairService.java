@@ -38,7 +38,11 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks that a FULL operator has signed a call of the other site, and passes it on. Thread-safe. */
+/**
+ * Checks that a FULL operator has signed a call of the other site, and passes it on. Thread-safe.
+ *
+ * @param atAdminAddress whether a pairing may start here. It hands out all secrets, so an operator's key must not be enough at the S3 address
+ */
 public record PairService(
         RequestIds ids,
         Authenticator authenticator,
@@ -46,7 +50,8 @@ public record PairService(
         PairAnswers answers,
         PairedReplicas replicas,
         AuditLog audit,
-        InstantSource clock)
+        InstantSource clock,
+        boolean atAdminAddress)
         implements FrontEnd {
     private static final Logger LOG = LoggerFactory.getLogger(PairService.class);
 
@@ -113,6 +118,11 @@ public record PairService(
                                 .outcome()
                         == Verdict.Outcome.EXPLICIT_DENY) {
             throw new RequestException(RequestError.ACCESS_DENIED, "Pairing takes the key of a FULL operator.");
+        }
+        if (!atAdminAddress && PairAnswers.startsPairing(label)) {
+            throw new RequestException(
+                    RequestError.ACCESS_DENIED,
+                    "A pairing is started at the admin address, and this is the S3 address.");
         }
         if (!request.query().contains(PairedPeer.VERSION)) {
             throw new PairException("the two sites run releases that cannot be paired");

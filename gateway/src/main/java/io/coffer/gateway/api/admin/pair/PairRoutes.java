@@ -116,12 +116,14 @@ public final class PairRoutes {
                         .body(
                                 Field.text("endpoint", "The S3 address of the other cluster.")
                                         .needed(),
+                                Field.text("admin", "Its admin address, which is used only now.")
+                                        .needed(),
                                 Field.name("accessKey", "The key of a FULL operator there. It is not stored.")
                                         .needed(),
                                 Field.text("secretKey", "Its secret key.").needed(),
                                 Field.text(
                                         "ca",
-                                        "The certificates to trust for the endpoint, in PEM. Default: the public authorities."),
+                                        "The certificates to trust for both of its addresses, in PEM. Default: the public authorities."),
                                 Field.text("address", "The S3 address at which the other cluster reaches this one.")
                                         .needed(),
                                 Field.text("addressCa", "The certificates to trust for that address."),
@@ -181,14 +183,17 @@ public final class PairRoutes {
 
     private void start(AdminRequest request) throws AdminException, RefusedException, RequestException {
         Remote peer = site(request, "endpoint", "ca", request.required("accessKey"));
+        Remote admin = site(request, "admin", "ca", peer.accessKey());
         Remote self = site(request, "address", "addressCa", peer.accessKey());
         try {
-            peer = remotes.sealed(peer, SavedText.strip(request.required("secretKey")));
+            String secret = SavedText.strip(request.required("secretKey"));
+            peer = remotes.sealed(peer, secret);
+            admin = remotes.sealed(admin, secret);
         } catch (IllegalArgumentException e) {
             throw AdminException.invalid(String.valueOf(e.getMessage()));
         }
         try {
-            pairs.start(new Pairs.Terms(peer, self.endpoint(), self.ca(), request.flag("merge")));
+            pairs.start(new Pairs.Terms(peer, admin, self.endpoint(), self.ca(), request.flag("merge")));
         } catch (PairException e) {
             throw refused(e);
         } catch (RemoteException e) {

@@ -158,6 +158,7 @@ record EntityItems(EntityKind kind, MetadataService metadata, InstantSource cloc
         return current.copy()
                 .flag("disabled", current.has("disabled") || wanted.has("disabled"))
                 .set("password", current.has("password") ? wanted.find("password") : null)
+                .set("operator", wanted.has("operator") ? current.find("operator") : null)
                 .set("sessions", wanted.find("sessions"));
     }
 

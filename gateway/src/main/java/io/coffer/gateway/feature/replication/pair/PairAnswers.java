@@ -46,6 +46,11 @@ public final class PairAnswers {
         return new Answer(ByteBuffer.wrap(PairCalls.seal(cipher, "answer " + label, answer)), audited ? changed : null);
     }
 
+    /** Whether a call belongs to the start of a pairing, and takes any FULL operator's key. */
+    public static boolean startsPairing(String label) {
+        return label.startsWith(PairCalls.JOIN + ' ') || label.startsWith(PairCalls.CHECK + ' ');
+    }
+
     Object answer(String name, String accessKey, PairCalls.Question question)
             throws PairException, RefusedException, RequestException {
         PairMember self = pairs.self();

@@ -91,11 +91,12 @@ public final class Pairs implements Measured {
      * The terms of a new pairing.
      *
      * @param peer the other site, with the key of one of its FULL operators, which is not stored
+     * @param admin the same at its admin address
      * @param address the S3 address at which the other site reaches this one
      * @param ca the certificates that the other site trusts for this address; empty for the public authorities
      * @param merges whether buckets with the same name and owner, and tenants with the same name, are joined
      */
-    public record Terms(Remote peer, String address, String ca, boolean merges) {}
+    public record Terms(Remote peer, Remote admin, String address, String ca, boolean merges) {}
 
     /** All that one site has not yet sent to the other. */
     public record Unsent(PairProgress items, ObjectFlow.Backlog objects) {}
@@ -264,10 +265,18 @@ public final class Pairs implements Measured {
     /** Pairs this cluster with another one. If the two are paired already, their keys and addresses are renewed. */
     public void start(Terms terms) throws PairException, RefusedException, RemoteException, RequestException {
         PairMember self = self();
-        try (RemoteClient client = parts.remotes().open(terms.peer())) {
-            PairCalls.Line line = PairCalls.over(client, parts.secrets());
+        try (RemoteClient client = parts.remotes().open(terms.peer());
+                RemoteClient admin = parts.remotes().open(terms.admin())) {
+            PairCalls.Line line = PairCalls.over(admin, parts.secrets());
+            PairCalls.Question greeting = new PairCalls.Question(self, "", List.of());
             PairCalls.Hello peer =
-                    line.call(PairCalls.HELLO, new PairCalls.Question(self, "", List.of()), PairCalls.Hello.class);
+                    PairCalls.over(client, parts.secrets()).call(PairCalls.HELLO, greeting, PairCalls.Hello.class);
+            if (!line.call(PairCalls.HELLO, greeting, PairCalls.Hello.class)
+                    .site()
+                    .equals(peer.site())) {
+                throw new PairException(
+                        terms.peer().endpoint() + " and " + terms.admin().endpoint() + " lead to different clusters");
+            }
             PairCalls.Hello own = hello();
             requireFree(own, peer.site());
             requireFree(peer, self);

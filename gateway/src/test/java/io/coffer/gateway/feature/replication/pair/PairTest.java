@@ -22,6 +22,7 @@ import io.coffer.common.metadata.identity.Group;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.ManagedPolicy;
 import io.coffer.common.metadata.identity.OpenIdProvider;
+import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.metadata.identity.Password;
 import io.coffer.common.metadata.identity.Permissions;
 import io.coffer.common.metadata.identity.Role;
@@ -304,6 +305,20 @@ class PairTest {
         a.settle();
         assertEqualSites();
         assertThat(b.user("alice").groups()).containsExactly("AGPAA");
+    }
+
+    @Test
+    void theEndOfAnOperatorsRoleDoesNotWaitEither() throws Exception {
+        a.addUser(a.root, "olga");
+        a.put(a.user("olga").withOperator(OperatorRole.FULL));
+        a.settle();
+        a.put(new Group(a.info(a.root, EntityKind.GROUP, "A", "staff")));
+        b.put(new Group(b.info(b.root, EntityKind.GROUP, "B", "staff")));
+        a.put(a.user("olga").join("AGPAA").withOperator(OperatorRole.NONE));
+        a.settle();
+
+        assertThat(b.user("olga").groups()).isEmpty();
+        assertThat(b.user("olga").operator()).isEqualTo(OperatorRole.NONE);
     }
 
     @Test
