@@ -51,7 +51,7 @@ class PairIT {
                     .contains("the account twin")
                     .doesNotContain("the bucket");
             admin(east, "account", "delete", "twin");
-            assertThat(start(east, west, west, true).text()).contains("cannot reach this cluster");
+            assertThat(start(east, west, west, true).text()).contains("cannot reach this cluster", "another store");
             assertUnpaired(east, west);
             assertThat(east.s3().getBucketVersioning(get -> get.bucket("both")).status())
                     .isNull();

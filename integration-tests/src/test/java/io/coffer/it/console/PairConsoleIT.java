@@ -33,6 +33,8 @@ final class PairConsoleIT {
             console.field("S3 address of the other cluster").fill(west.s3().toString());
             console.field("Access key of an operator there").fill(StoreProcess.ACCESS_KEY);
             console.field("Secret key").fill("a mistyped secret");
+            console.field("Admin address of the other cluster")
+                    .fill(west.admin().toString());
             console.field("S3 address of this cluster").fill(east.s3().toString());
             console.button("Pair").click();
             assertThat(console.page().getByRole(AriaRole.DIALOG)).containsText("SignatureDoesNotMatch");

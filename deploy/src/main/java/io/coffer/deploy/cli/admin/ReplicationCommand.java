@@ -39,7 +39,11 @@ final class ReplicationCommand extends Noun {
                             description = "Replicate only the keys that begin so.")
                     String prefix)
             throws AdminFailure {
-        return send("PUT", given("destination", destination, "prefix", prefix), "buckets", bucket, "replication");
+        send("PUT", given("destination", destination, "prefix", prefix), "buckets", bucket, "replication");
+        if (!admin.printsJson()) {
+            admin.print("The replication has begun. 'coffer admin replication status' shows how far it is.");
+        }
+        return 0;
     }
 
     @Command(

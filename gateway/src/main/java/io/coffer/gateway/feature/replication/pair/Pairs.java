@@ -381,7 +381,10 @@ public final class Pairs implements Measured {
                 throw new PairException(way.endpoint() + " leads to another cluster");
             }
         } catch (RemoteException e) {
-            throw new PairException("it cannot reach this cluster at " + way.endpoint() + ": " + e.getMessage());
+            throw new PairException("it cannot reach this cluster at " + way.endpoint() + ": "
+                    + (e.code().equals("InvalidAccessKeyId")
+                            ? "that is the address of another store"
+                            : e.getMessage()));
         }
         PairCalls.Way here = newWay("", "");
         store(question.pairing(), question.from(), false, here, remote);
