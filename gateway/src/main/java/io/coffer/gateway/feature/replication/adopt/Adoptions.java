@@ -203,7 +203,9 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
     public void finish(Bucket bucket, Status status) throws RequestException {
         AdoptionProgress.Pass answer = status.answer();
         require(status.adoption().stage() == Adoption.Stage.ADOPTING, "The adoption is ending already.");
-        require(answer != null && answer.provesAll(), "The last pass has not proved every object yet.");
+        require(
+                answer != null && answer.provesAll() && status.failure().isEmpty(),
+                "The last pass has not proved every object yet.");
         change(bucket, adoption -> adoption.with(Adoption.Stage.FINISHING, adoption.askedMillis()));
     }
 
