@@ -2,6 +2,7 @@ package io.coffer.gateway.store.remote;
 
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.header.UriEncoding;
+import io.coffer.gateway.core.outbound.Failures;
 import io.coffer.gateway.core.outbound.OutboundGuard;
 import io.coffer.gateway.core.outbound.S3Clients;
 import java.io.IOException;
@@ -133,7 +134,10 @@ public final class RemoteClient implements AutoCloseable {
                     try {
                         return filtered.call();
                     } catch (IOException e) {
-                        throw NonRetryableException.create("the answer is missing", e);
+                        // The SDK would repeat the request if an IOException were among the causes.
+                        NonRetryableException unanswered = NonRetryableException.create(Failures.reason(e));
+                        unanswered.addSuppressed(e);
+                        throw unanswered;
                     }
                 }
 
