@@ -101,7 +101,7 @@ public final class ReplicationDestination {
     }
 
     private boolean isResent(ObjectVersion version) {
-        return generation.resynchronised() && madeMillis(version) < generation.millis();
+        return generation.resynchronised() && madeMillis(version) <= generation.millis();
     }
 
     private static long madeMillis(ObjectVersion version) {

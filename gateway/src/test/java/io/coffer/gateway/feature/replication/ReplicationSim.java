@@ -40,10 +40,11 @@ final class ReplicationSim {
     private static final int STEPS = 120;
     private static final int KEYS = 4;
     private static final int MAX_ROUNDS = 8;
+    private static final long[] ONCE_FAILED = {1798536980956000011L};
 
     @Test
     void sitesConvergeAndTrafficStops() {
-        Seeds.simulate("ReplicationSim", RUNS, seed -> {
+        Seeds.simulate("ReplicationSim", RUNS, ONCE_FAILED, seed -> {
             try (Run run = new Run(new Random(seed))) {
                 run.play();
             }
@@ -226,7 +227,7 @@ final class ReplicationSim {
         private void requireEqualSites() throws Exception {
             List<String> first = state(sites.getFirst());
             for (SimulatedSite site : sites) {
-                assertThat(state(site)).isEqualTo(first);
+                assertThat(state(site)).containsExactlyElementsOf(first);
                 assertThat(site.statuses()).hasSize(sites.size() - 1).allMatch(DestinationStatus::isCurrent);
                 if (!attacks) {
                     assertThat(site.versions().keySet()).containsAll(written.keySet());
