@@ -30,6 +30,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -47,12 +48,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /** Metaservers that found a cluster, come and go, in one process, over real gRPC on the loopback. */
 final class MetaCluster implements AutoCloseable {
+    private static final AtomicInteger NEXT_PORT =
+            new AtomicInteger((int) (ProcessHandle.current().pid() % 20) * 500);
+
     static final Connector PLAIN = address -> NettyChannelBuilder.forTarget(address)
             .usePlaintext()
             .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, 1000);
@@ -103,9 +108,15 @@ final class MetaCluster implements AutoCloseable {
         }
     }
 
+    /** A port below those that the system gives to connections, so that none of them takes it before its server starts. */
     static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
+        while (true) {
+            try (ServerSocket socket = new ServerSocket(
+                    20_000 + NEXT_PORT.incrementAndGet() % 10_000, 1, InetAddress.getLoopbackAddress())) {
+                return socket.getLocalPort();
+            } catch (BindException e) {
+                // It is taken; the next one is tried.
+            }
         }
     }
 

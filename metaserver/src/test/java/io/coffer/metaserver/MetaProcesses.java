@@ -8,6 +8,7 @@ import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.common.time.Ticker;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,6 +96,12 @@ final class MetaProcesses implements AutoCloseable {
     /** The same on a busy machine. */
     Map<?, MetadataGroup> awaitGroups(RemoteMetadataClient client, Duration atMost) {
         await().atMost(atMost).until(() -> {
+            for (Map.Entry<Integer, Process> server : processes.entrySet()) {
+                if (!server.getValue().isAlive()) {
+                    throw new IOException("a server has ended; it said:\n"
+                            + Files.readString(logOf(server.getKey()).toPath()));
+                }
+            }
             var planned = client.watch().current().groups().values();
             return planned.size() == groups + 1
                     && planned.stream()
