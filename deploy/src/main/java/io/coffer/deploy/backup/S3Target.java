@@ -38,7 +38,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Backups under a prefix of a bucket. The endpoint must list what was put, and not what was deleted, at once. Thread-safe. */
 public final class S3Target implements BackupTarget {
-    /** Of a request with its whole answer: the longest content passes in it at 1 Mbit/s. */
+    /** The timeout of a request with its whole answer. It lets the longest content pass at 1 Mbit/s. */
     private static final Duration TIMEOUT = Duration.ofSeconds(150);
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(125);

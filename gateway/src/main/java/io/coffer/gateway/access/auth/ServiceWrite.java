@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * @param more further values of condition keys
  */
 public record ServiceWrite(String service, String source, AccountId owner, Map<String, List<String>> more) {
-    /** What the policy of the bucket that takes the object says to it. */
+    /** The verdict of the receiving bucket's policy on the object. */
     public Verdict verdict(ResourceFacts facts, Bucket target, String key, long nowMillis) throws RequestException {
         Map<String, List<String>> given = new HashMap<>(more);
         given.put("aws:SourceArn", List.of("arn:aws:s3:::" + source));

@@ -82,7 +82,7 @@ public final class ObjectEncryption {
     }
 
     /**
-     * Of a replica, which keeps the method of its original, or else gets the bucket's default.
+     * The encryption of a replica: the method of its original, or else the bucket's default.
      *
      * @param original names its key as this cluster may know it
      * @param keyRequired whether that key must exist; otherwise the bucket's default key or the built-in one stands in for it
@@ -120,7 +120,7 @@ public final class ObjectEncryption {
         return with(key, original.context(), original.bucketKey());
     }
 
-    /** Of a part of an unencrypted upload. */
+    /** The absence of encryption, as for a part of an unencrypted upload. */
     public WriteEncryption none() {
         return new WriteEncryption(null, null, null, keys, random);
     }

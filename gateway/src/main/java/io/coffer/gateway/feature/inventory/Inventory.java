@@ -31,7 +31,7 @@ public record Inventory(
     private static final Duration LONGEST_RETRY = Duration.ofHours(1);
 
     /**
-     * What was found out about the destination when the configuration was set.
+     * The destination as it was resolved when the configuration was set.
      *
      * @param bucket the name that tells the destination from the buckets of other tenants
      * @param bucketId tells it from a later bucket of the same name

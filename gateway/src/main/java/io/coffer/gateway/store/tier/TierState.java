@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What the cluster knows about a storage class besides its definition. A restore of the metadata drops it.
+ * The state of a storage class besides its definition. A restore of the metadata drops it.
  *
  * @param recalledMillis when the last walk of a recall ended; 0 if none has
  * @param problem why its upkeep fails; empty if it does not
