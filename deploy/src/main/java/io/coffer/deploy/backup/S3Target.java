@@ -51,7 +51,7 @@ public final class S3Target implements BackupTarget {
 
     private static final Set<Integer> PASSING = Set.of(408, 429, 500, 502, 503, 504);
 
-    /** Of a status that says that the client is wrong, although the way is. */
+    /** The error codes of transient failures that come with the status of a client error. */
     private static final Set<String> PASSING_CODES =
             Set.of("BadDigest", "IncompleteBody", "RequestTimeout", "XAmzContentSHA256Mismatch");
 
