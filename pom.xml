@@ -121,6 +121,8 @@
     <!-- The tags of the tests that run, and whether they take all seeds and rounds (docs/internals/testing.md). -->
     <coffer.tags>none() | quick</coffer.tags>
     <coffer.thorough>false</coffer.thorough>
+    <!-- A test that takes longer is taken to hang. It prints all threads and fails, and the run continues. -->
+    <coffer.test.limit>12m</coffer.test.limit>
     <!-- Modules with benchmarks set it to false; see the profile bench. -->
     <coffer.bench.skip>true</coffer.bench.skip>
     <coffer.test.heap>768m</coffer.test.heap>
@@ -566,6 +568,8 @@
             <groups>${coffer.tags}</groups>
             <systemPropertyVariables>
               <coffer.thorough>${coffer.thorough}</coffer.thorough>
+              <junit.jupiter.execution.timeout.default>${coffer.test.limit}</junit.jupiter.execution.timeout.default>
+              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
             </systemPropertyVariables>
             <includes>
               <include>**/*Test.java</include>
@@ -586,6 +590,8 @@
             <groups>${coffer.tags}</groups>
             <systemPropertyVariables>
               <coffer.thorough>${coffer.thorough}</coffer.thorough>
+              <junit.jupiter.execution.timeout.default>${coffer.test.limit}</junit.jupiter.execution.timeout.default>
+              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
             </systemPropertyVariables>
             <includes>
               <include>**/*IT.java</include>
@@ -687,6 +693,7 @@
       <properties>
         <coffer.tags>none() | any()</coffer.tags>
         <coffer.thorough>true</coffer.thorough>
+        <coffer.test.limit>2h</coffer.test.limit>
       </properties>
     </profile>
     <profile>
@@ -709,6 +716,7 @@
         </property>
       </activation>
       <properties>
+        <coffer.test.limit>2h</coffer.test.limit>
         <coffer.tags>none() | any()</coffer.tags>
       </properties>
     </profile>

@@ -60,8 +60,8 @@ final class TidyTest {
 
     private static final String OPERATIONS = "gateway/src/main/java/io/coffer/gateway/api/s3/operation/";
 
-    /** The one source outside our packages: decision 0038. */
-    private static final String REPLACED_LIBRARY_CLASS = "/org/apache/ratis/util/AtomicFileOutputStream.java";
+    /** The only sources outside our packages: decision 0038. */
+    private static final String REPLACED_LIBRARY_CLASSES = "/java/org/apache/ratis/util/";
 
     private final Checkout checkout = Checkout.here();
 
@@ -83,11 +83,11 @@ final class TidyTest {
 
     @Test
     void everyPackageSaysItsJob() throws IOException {
-        assertThat(checkout.files(name -> name.endsWith(REPLACED_LIBRARY_CLASS)))
-                .hasSize(1);
+        assertThat(checkout.files(name -> name.contains(REPLACED_LIBRARY_CLASSES)))
+                .hasSize(2);
         PackageTable table = PackageTable.of(checkout);
         assertThat(checkout.mainSources().stream()
-                        .filter(source -> !checkout.name(source).endsWith(REPLACED_LIBRARY_CLASS))
+                        .filter(source -> !checkout.name(source).contains(REPLACED_LIBRARY_CLASSES))
                         .map(source -> checkout.name(source.getParent())
                                 .replaceFirst(".*/io/coffer/", "")
                                 .replace('/', '.'))
