@@ -76,10 +76,7 @@ class DeleteObjectIT {
         assertThat(response.status()).isEqualTo(204);
         assertThat(response.header("x-amz-version-id")).isEqualTo("null");
         assertThat(exists("v")).isFalse();
-        assertRefused(400, "InvalidArgument", delete("v?versionId=HPniJFCxqTsMuIH9"));
-        assertThat(delete("v?versionId=HPniJFCxqTsMuIH9KX8K8wEjNUgmABCD").status())
-                .as("an adopted version could have this id")
-                .isEqualTo(204);
+        assertRefused(400, "InvalidArgument", delete("v?versionId=HPniJFCxqTsMuIH9KX8K8wEjNUgmABCD"));
     }
 
     @ParameterizedTest

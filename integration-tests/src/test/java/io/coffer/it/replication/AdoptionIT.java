@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -215,6 +216,41 @@ class AdoptionIT {
             assertThat(text(store, bucket, "open")).isEqualTo("1");
             command(store, 0, "adopt abort --force " + bucket);
         }
+    }
+
+    @Test
+    void aKeyThatMayOnlyReadNeedsOneWay(Store store) {
+        String old = store.newBucket();
+        Store reader =
+                ReplicationSetup.user(store, "{'Effect':'Allow','Action':['s3:Get*','s3:List*'],'Resource':'*'}");
+        String start = "adopt start " + remote(store, reader) + "/" + old + " " + store.newBucket();
+
+        assertThat(command(store, 1, start)).contains("may not write", "--one-way");
+        command(store, 0, start + " --one-way");
+    }
+
+    @Test
+    void theRemoteCannotBePointedAtAnotherBucket(Store store) {
+        String old = store.newBucket();
+        ok(store.request("PUT", "/" + old + "/large").body(bytes(5 * MIB)).send());
+        String bucket = store.newBucket();
+        String remote = "remotes/" + adopt(store, bucket, store, old, SLOW);
+        awaitAdoption(store, bucket, "copying");
+        Function<String, RawResponse> point = host -> tryAdmin(
+                store,
+                "PUT",
+                remote,
+                Map.of(
+                        "endpoint",
+                        "http://" + host + ":" + store.endpoint().getPort(),
+                        "secretKey",
+                        store.secretKey()));
+
+        ok(point.apply("localhost"));
+        store.s3().deleteObject(delete -> delete.bucket(old).key("large"));
+
+        assertThat(point.apply("127.0.0.1").text()).contains("does not have its versions");
+        command(store, 0, "adopt abort --force " + bucket);
     }
 
     @Test

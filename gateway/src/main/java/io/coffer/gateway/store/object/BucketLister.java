@@ -77,7 +77,7 @@ public final class BucketLister {
             int limit)
             throws RequestException {
         if (afterVersion != null) {
-            ObjectLookup.requireKnown(metadata, afterVersion);
+            ObjectLookup.requireKnown(metadata, bucket, afterVersion);
         }
         return adopted.list(
                 bucket,

@@ -5,6 +5,7 @@ import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.ObjectVersion;
@@ -45,7 +46,7 @@ public final class ObjectLookup {
     /** A version or delete marker, with the location of the bytes in a window. */
     ObjectReply locate(Bucket bucket, String key, VersionSelector version, Window window)
             throws RefusedException, RequestException {
-        requireKnown(metadata, version);
+        requireKnown(metadata, bucket, version);
         if (adopted.learn(bucket, List.of(key)) && window instanceof Window.Part(int number)) {
             ObjectVersion found = ask(bucket, key, version, Window.NONE).version();
             if (found.provenance().absent() && found.parts() > 0) {
@@ -85,9 +86,13 @@ public final class ObjectLookup {
         return metadata.query(bucket, key, partition -> new ObjectQuery.GetObject(partition, key, version, window));
     }
 
-    /** A metaserver of an earlier release cannot read the id of another store, and no version has one yet. */
-    static void requireKnown(MetadataService metadata, @Nullable VersionSelector version) throws RequestException {
-        if (version instanceof VersionSelector.Foreign(String id) && !metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+    /** Refuses the id of another store where no version can have one. A metaserver of an earlier release could not even read it. */
+    static void requireKnown(MetadataService metadata, Bucket bucket, @Nullable VersionSelector version)
+            throws RequestException {
+        if (version instanceof VersionSelector.Foreign(String id)
+                && (!metadata.hasReached(KnownVersions.DISK_FAULTS)
+                        || (bucket.versioning() == Versioning.UNVERSIONED
+                                && metadata.again(bucket).versioning() == Versioning.UNVERSIONED))) {
             throw VersionIds.invalid(id);
         }
     }

@@ -273,7 +273,7 @@ public final class ObjectService {
         Bucket bucket = object.bucket();
         String key = object.key();
         for (ComposeSource source : sources) {
-            ObjectLookup.requireKnown(metadata, source.version());
+            ObjectLookup.requireKnown(metadata, bucket, source.version());
             requireSamePartition(bucket, key, source.key());
             lookup.fetch(bucket, source.key(), source.version());
         }
@@ -352,7 +352,7 @@ public final class ObjectService {
             VersionChange change,
             @Nullable VersionCheck check)
             throws RequestException {
-        ObjectLookup.requireKnown(metadata, target);
+        ObjectLookup.requireKnown(metadata, bucket, target);
         adopted.learn(bucket, List.of(key));
         try {
             return metadata.submit(
@@ -367,7 +367,7 @@ public final class ObjectService {
 
     /** Deletes an object or a version. Deleting a missing one succeeds. */
     public DeleteReply delete(Bucket bucket, DeleteTarget target) throws RequestException {
-        ObjectLookup.requireKnown(metadata, target.version());
+        ObjectLookup.requireKnown(metadata, bucket, target.version());
         adopted.learn(bucket, List.of(target.key()));
         try {
             DeleteReply reply = metadata.submit(
@@ -395,7 +395,7 @@ public final class ObjectService {
     public List<DeleteReply> deleteAll(Bucket bucket, List<DeleteTarget> targets) throws RequestException {
         Map<Partition, List<Integer>> byPartition = new LinkedHashMap<>();
         for (int i = 0; i < targets.size(); i++) {
-            ObjectLookup.requireKnown(metadata, targets.get(i).version());
+            ObjectLookup.requireKnown(metadata, bucket, targets.get(i).version());
             byPartition
                     .computeIfAbsent(
                             MetadataService.partitionOf(bucket, targets.get(i).key()), _ -> new ArrayList<>())

@@ -21,11 +21,13 @@ import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.replication.adopt.Adoption;
 import io.coffer.gateway.store.remote.Remote;
 import io.coffer.gateway.store.remote.RemoteClient;
 import io.coffer.gateway.store.remote.RemoteException;
 import io.coffer.gateway.store.remote.Remotes;
 import io.coffer.gateway.store.tier.ClassCatalog;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -159,7 +161,47 @@ public final class RemoteRoutes {
         if (!remote.connectsLike(before)) {
             test(remote);
         }
+        if (!before.endpoint().isEmpty() && !remote.endpoint().equals(before.endpoint())) {
+            requireSameStore(remote);
+        }
         remotes.put(remote);
+    }
+
+    private void requireSameStore(Remote remote) throws AdminException, RequestException {
+        try (RemoteClient client = remotes.open(remote)) {
+            for (Adopting one : adoptingFrom(remote.name())) {
+                if (!parts.adoptions().leadsToOldStore(one.bucket(), one.adoption(), client)) {
+                    throw one.inUse(", and the new endpoint does not have its versions");
+                }
+            }
+        } catch (IOException e) {
+            throw AdminException.remoteFailed(remote.name(), e);
+        }
+    }
+
+    private record Adopting(Bucket bucket, Adoption adoption) {
+        AdminException inUse(String detail) {
+            return new AdminException(
+                    409,
+                    "InUse",
+                    "the bucket " + bucket.qualifiedName() + " is moving in from this remote" + detail
+                            + "; finish or abort its adoption first");
+        }
+    }
+
+    private List<Adopting> adoptingFrom(String remote) throws RequestException {
+        List<Adopting> adopting = new ArrayList<>();
+        for (String after = ""; after != null; ) {
+            BucketsReply page = parts.buckets().list(null, "", after, "", Query.MAX_PAGE);
+            for (Bucket bucket : page.buckets()) {
+                parts.adoptions()
+                        .of(bucket)
+                        .filter(one -> one.remote().equals(remote))
+                        .ifPresent(one -> adopting.add(new Adopting(bucket, one)));
+            }
+            after = page.truncated() ? page.buckets().getLast().qualifiedName() : null;
+        }
+        return adopting;
     }
 
     private static String text(AdminRequest request, String name, String before) throws AdminException {
@@ -180,21 +222,9 @@ public final class RemoteRoutes {
                                 + " keeps its objects at this remote; remove the class first");
             }
         }
-        for (String after = ""; after != null; ) {
-            BucketsReply page = parts.buckets().list(null, "", after, "", Query.MAX_PAGE);
-            for (Bucket bucket : page.buckets()) {
-                if (parts.adoptions()
-                        .of(bucket)
-                        .filter(one -> one.remote().equals(name))
-                        .isPresent()) {
-                    throw new AdminException(
-                            409,
-                            "InUse",
-                            "the bucket " + bucket.qualifiedName()
-                                    + " is moving in from this remote; finish or abort its adoption first");
-                }
-            }
-            after = page.truncated() ? page.buckets().getLast().qualifiedName() : null;
+        List<Adopting> adopting = adoptingFrom(name);
+        if (!adopting.isEmpty()) {
+            throw adopting.getFirst().inUse("");
         }
         remotes.remove(name);
     }

@@ -6,6 +6,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Scheduler;
+import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSetting;
@@ -32,6 +33,7 @@ import io.coffer.gateway.store.change.Turn;
 import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.remote.RemoteClient;
 import io.coffer.gateway.store.remote.RemoteException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -42,6 +44,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts, reports, runs and ends the adoptions of buckets. The caller has authorised the sender. Thread-safe; blocks. */
 public final class Adoptions implements ChangeDispatcher.Consumers {
+    private static final String PROBE_KEY = "coffer-write-test";
+
     private final Site site;
     private final Replications replications;
     private final ChangeLogs logs;
@@ -135,6 +139,9 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
         require(
                 !writeBack || versioning == Versioning.ENABLED || bucket.versioning() != Versioning.ENABLED,
                 "The bucket has versioning and the old one has none, so a write to both would destroy versions that are not copied yet.");
+        require(
+                !writeBack || mayWrite(old),
+                "The key of the remote may not write to " + source + ". Allow that, or give --one-way.");
         if (versioning != Versioning.UNVERSIONED && bucket.versioning() != Versioning.ENABLED) {
             buckets.set(bucket, new BucketSetting.Versions(versioning));
         }
@@ -155,6 +162,38 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
             require(Adoption.in(before).isEmpty(), "The bucket is already adopting a store.");
             return Subscriptions.replace(before, _ -> false, added);
         });
+    }
+
+    /** An upload that is aborted leaves nothing, even in a bucket with Object Lock. */
+    private static boolean mayWrite(ForeignBucket old) throws RemoteException {
+        String upload;
+        try {
+            upload = old.client()
+                    .call(s3 ->
+                            s3.createMultipartUpload(b -> b.bucket(old.name()).key(PROBE_KEY)))
+                    .uploadId();
+        } catch (RemoteException e) {
+            return e.status() != RequestError.ACCESS_DENIED.status();
+        }
+        old.client()
+                .call(s3 -> s3.abortMultipartUpload(
+                        b -> b.bucket(old.name()).key(PROBE_KEY).uploadId(upload)));
+        return true;
+    }
+
+    /**
+     * Whether a new address of the remote leads to the store that a bucket adopts. At another one, the versions that are not copied yet would count as
+     * deleted.
+     */
+    public boolean leadsToOldStore(Bucket bucket, Adoption adoption, RemoteClient client)
+            throws IOException, RequestException {
+        OldBucket there = new OldBucket(site, bucket, adoption, new ForeignBucket(client, adoption.bucket()));
+        return !site.identityOf(bucket).equals(CofferLink.identityOf(there.foreign()))
+                && (site.objects().versions().list(bucket, "", "", 0, 1).isEmpty()
+                        || !there.seen(there.list("", "", "", Query.MAX_PAGE)
+                                        .next()
+                                        .keys())
+                                .isEmpty());
     }
 
     /** A store that lacks versioning may lack the operation too. */

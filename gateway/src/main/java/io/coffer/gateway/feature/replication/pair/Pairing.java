@@ -16,8 +16,16 @@ import tools.jackson.databind.json.JsonMapper;
  * @param preferred whether this site's value wins if both sites have changed the same field
  * @param accessKey the key of this site with which the other one signs
  * @param sealedSalt the key of the fingerprints in the {@link Ledger}, sealed with the cluster key
+ * @param startRevision the revision of this value before the last start or renewal
  */
-record Pairing(String id, PairMember peer, boolean preferred, String accessKey, String sealedSalt, long sinceMillis) {
+record Pairing(
+        String id,
+        PairMember peer,
+        boolean preferred,
+        String accessKey,
+        String sealedSalt,
+        long sinceMillis,
+        long startRevision) {
     static NamedValue<Optional<Pairing>, RequestException> stored(MetadataService metadata) {
         return new NamedValue<>(metadata, ValueNames.PAIR, Optional.empty(), Pairing::decode, Pairing::encode);
     }

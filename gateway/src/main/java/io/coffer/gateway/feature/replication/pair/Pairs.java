@@ -66,6 +66,14 @@ public final class Pairs implements Measured {
     /** No account has this id, so the remote is offered to none. */
     private static final String NO_ACCOUNT = "000000000000";
 
+    private static final PairCalls.Line HELD = new PairCalls.Line() {
+        @Override
+        public <A> A call(String name, PairCalls.Question question, Class<A> answer) throws RemoteException {
+            throw new RemoteException(
+                    "this site was restored from a backup; if it replaces the original, repeat 'coffer admin pair start'");
+        }
+    };
+
     final NamedValue<Optional<Pairing>, RequestException> stored;
 
     private final MetricSet metrics = new MetricSet();
@@ -181,7 +189,12 @@ public final class Pairs implements Measured {
     }
 
     PairSender sender(Pairing pairing, PairCalls.Line line) throws PairException, RefusedException, RequestException {
-        return new PairSender(parts, items, merger(pairing), line, pairing, self());
+        return new PairSender(parts, items, merger(pairing), unlessRestored(pairing, line), pairing, self());
+    }
+
+    /** A restored cluster may be a trial beside the original, so it sends no changes until an operator renews the pairing. */
+    private PairCalls.Line unlessRestored(Pairing pairing, PairCalls.Line line) throws RequestException {
+        return stored.read().revision() - pairing.startRevision() < REVISIONS_PER_EPOCH ? line : HELD;
     }
 
     /** Uses the remote as it is stored at the time of each call. */
@@ -434,11 +447,12 @@ public final class Pairs implements Measured {
         parts.secrets().nextBytes(salt);
         String sealed = ItemFields.text(
                 Base64.getEncoder().encode(parts.sealer().sealer().seal(ValueNames.PAIR, salt)));
+        long revision = stored.read().revision();
         stored.update(before -> before.filter(known -> known.id().equals(id))
-                .map(known ->
-                        new Pairing(id, peer, known.preferred(), accessKey, known.sealedSalt(), known.sinceMillis()))
+                .map(known -> new Pairing(
+                        id, peer, known.preferred(), accessKey, known.sealedSalt(), known.sinceMillis(), revision))
                 .or(() -> Optional.of(new Pairing(
-                        id, peer, preferred, accessKey, sealed, parts.clock().millis()))));
+                        id, peer, preferred, accessKey, sealed, parts.clock().millis(), revision))));
         deleteKeysBut(accessKey);
         wakes.release();
     }
@@ -458,7 +472,8 @@ public final class Pairs implements Measured {
         Optional<String> failure = Optional.empty();
         if (pairing.isPresent()) {
             try {
-                line().call(
+                unlessRestored(pairing.get(), line())
+                        .call(
                                 PairCalls.LEAVE,
                                 new PairCalls.Question(self(), pairing.get().id(), List.of()),
                                 PairCalls.Texts.class);
@@ -491,8 +506,8 @@ public final class Pairs implements Measured {
         Unsent there = null;
         String error = "";
         try {
-            there = line().call(
-                            PairCalls.STATUS, new PairCalls.Question(self(), pairing.id(), List.of()), Unsent.class);
+            there = unlessRestored(pairing, line())
+                    .call(PairCalls.STATUS, new PairCalls.Question(self(), pairing.id(), List.of()), Unsent.class);
         } catch (RemoteException e) {
             error = String.valueOf(e.getMessage());
         }

@@ -19,9 +19,9 @@ class PairFormatTest {
     void thePairingIsJson() {
         String stored =
                 "{\"id\":\"00000000000000a1\",\"peer\":{\"cluster\":\"c\",\"root\":\"000000000002\",\"canonicalId\":\"ff\"},"
-                        + "\"preferred\":true,\"accessKey\":\"KEY\",\"sealedSalt\":\"AQI=\",\"sinceMillis\":7}";
+                        + "\"preferred\":true,\"accessKey\":\"KEY\",\"sealedSalt\":\"AQI=\",\"sinceMillis\":7,\"startRevision\":3}";
         Optional<Pairing> pairing = Optional.of(
-                new Pairing("00000000000000a1", new PairMember("c", "000000000002", "ff"), true, "KEY", "AQI=", 7));
+                new Pairing("00000000000000a1", new PairMember("c", "000000000002", "ff"), true, "KEY", "AQI=", 7, 3));
 
         assertThat(Pairing.encode(pairing)).isEqualTo(StandardCharsets.UTF_8.encode(stored));
         assertThat(Pairing.decode(StandardCharsets.UTF_8.encode(stored))).isEqualTo(pairing);

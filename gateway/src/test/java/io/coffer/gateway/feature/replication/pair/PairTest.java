@@ -225,7 +225,7 @@ class PairTest {
 
         try (PairSite restored = a.restored(1, backup)) {
             assertThat(restored.key("ALICE")).isNotNull();
-            restored.connect(b);
+            restored.pairWith(b, b.pairs.hello().pairing());
             restored.settle();
 
             assertThat(restored.differences()).isEmpty();
@@ -233,6 +233,20 @@ class PairTest {
             assertThat(b.key("BOB")).isNotNull();
             assertThat(b.document("photos", DocumentKind.POLICY)).isEqualTo("later");
             assertThat(b.flows.get("photos")).isNotEqualTo(mark);
+        }
+    }
+
+    @Test
+    void aTrialRestoreChangesNothingAtTheOtherSite() throws Exception {
+        a.settle();
+        try (PairSite trial = a.restored(1, a.group.calls().size())) {
+            trial.connect(b);
+            trial.tell(new AccountCommand.DeleteAccessKey("ALICE"));
+
+            assertThatThrownBy(trial::send).hasMessageContaining("repeat 'coffer admin pair start'");
+            assertThat(trial.pairs.status().orElseThrow().error()).contains("restored from a backup");
+            assertThat(trial.pairs.stop().orElseThrow()).contains("restored from a backup");
+            assertThat(b.key("ALICE")).isNotNull();
         }
     }
 
