@@ -17,9 +17,12 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /** Takes images of all groups of a cluster: from this server's own members where it has them, and from other metaservers otherwise. Thread-safe. */
 final class ClusterImages {
+    private static final int ATTEMPTS = 5;
+
     private final NodeId self;
     private final ImageSource local;
     private final RemoteMetadataClient remote;
@@ -30,14 +33,27 @@ final class ClusterImages {
         this.remote = remote;
     }
 
+    /** The images of one set of groups fit together: a restore finishes or undoes the forks that they show. */
     MetadataImages take() throws IOException {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            MetadataImages taken = takeOnce();
+            if (taken != null) {
+                return taken;
+            }
+        }
+        throw new IOException("metadata groups were founded or split meanwhile: try again");
+    }
+
+    /** Null if a group was added meanwhile. */
+    private @Nullable MetadataImages takeOnce() throws IOException {
         ClusterMap map = map();
         SortedMap<GroupId, List<ImageSource>> sources = new TreeMap<>();
         map.groups().forEach((id, group) -> sources.put(id, sourcesOf(group, map)));
         MetadataImages taken = MetadataImages.take(sources);
         try {
             if (!map().groups().keySet().equals(sources.keySet())) {
-                throw new IOException("a metadata group was founded meanwhile: try again");
+                taken.close();
+                return null;
             }
             return taken;
         } catch (IOException e) {

@@ -16,6 +16,8 @@ import io.coffer.common.metadata.cluster.TimeReply;
 import io.coffer.common.metadata.remote.Connector;
 import io.coffer.common.metadata.remote.HeartbeatSender;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.metaserver.background.ClusterBackground;
@@ -61,7 +63,7 @@ import org.slf4j.LoggerFactory;
  * What makes a metaserver part of a cluster: the port at which it serves, its connections to the others, its heartbeats, its place
  * on the map, and its part of the work for the cluster.
  */
-final class ClusterMember implements Closeable {
+final class ClusterMember implements Closeable, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
 
     /** How long leaders wait for one to take over from them at an orderly end. */
@@ -69,6 +71,7 @@ final class ClusterMember implements Closeable {
 
     private static final Duration REGISTRATION_PAUSE = Duration.ofMillis(500);
 
+    private final MetricSet metrics = new MetricSet();
     private final MetaServerIdentity identity;
     private final ClusterConfig config;
     private final RaftNode raft;
@@ -174,17 +177,20 @@ final class ClusterMember implements Closeable {
                 remote, millis -> new Heartbeat(self.id(), List.of(), millis, config.versions()), clock, removed));
         GroupHost.All hosts = node ->
                 node.id().equals(self.id()) ? here : new RemoteGroupHost(() -> remote.channel(node.id()), node.label());
-        opened.push(ClusterBackground.start(
+        ClusterBackground background = ClusterBackground.start(
                 parts.scheduler(),
                 client,
                 groups(),
                 hosts,
+                here,
                 heartbeats,
                 clock,
                 parts.ticker(),
                 random,
                 () -> policies.get(),
-                config.background()));
+                config.background());
+        opened.push(background);
+        metrics.include(background);
     }
 
     /**
@@ -273,6 +279,11 @@ final class ClusterMember implements Closeable {
         return raft.group(GroupId.SYSTEM).filter(ConsensusGroup::leads).isPresent() ? heartbeats.silence() : Map.of();
     }
 
+    @Override
+    public MetricSet metrics() {
+        return metrics;
+    }
+
     ClusterImages images() {
         return images;
     }
@@ -290,8 +301,12 @@ final class ClusterMember implements Closeable {
 
             @Override
             public List<GroupId> local() {
-                return bucketGroups(
-                        raft.groups().stream().map(ConsensusGroup::id).toList());
+                return bucketGroups(raft.groups().stream()
+                        .map(ConsensusGroup::id)
+                        // A fork gets no work before its split is finished.
+                        .filter(group -> !group.isForked()
+                                || remote.watch().current().groups().containsKey(group))
+                        .toList());
             }
 
             @Override

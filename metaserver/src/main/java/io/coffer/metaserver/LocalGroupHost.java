@@ -19,6 +19,7 @@ import java.util.concurrent.TimeoutException;
 /** This process' members of groups, and the changes that other metaservers ask for. */
 final class LocalGroupHost implements GroupHost {
     private static final Duration MEMBERS_CHANGE = Duration.ofSeconds(60);
+    private static final Duration FORK_STEP = Duration.ofSeconds(2);
     private static final Duration TRANSFER = Duration.ofSeconds(2);
 
     private final RaftNode raft;
@@ -59,6 +60,35 @@ final class LocalGroupHost implements GroupHost {
                 .isPresent()) {
             throw new MetadataUnavailableException("this server is still a member of group " + group.value(), null);
         }
+        remove(group);
+    }
+
+    @Override
+    public void openFork(GroupId parent, GroupSpec child, boolean leads)
+            throws MetadataUnavailableException, InterruptedException {
+        // A follower has made its copy once it has applied all that the leader has acknowledged.
+        await(require(parent).readable(), FORK_STEP);
+        try {
+            ConsensusGroup opened = raft.openFork(parent, child, leads);
+            members.add(opened);
+            if (leads) {
+                await(opened.ready(), FORK_STEP);
+            }
+        } catch (IOException e) {
+            throw new MetadataUnavailableException(
+                    "can't open group " + child.group().value() + ": " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void discardFork(GroupId child) throws MetadataUnavailableException {
+        if (!require(child).isUnusedFork()) {
+            throw new MetadataUnavailableException("group " + child.value() + " has been in use", null);
+        }
+        remove(child);
+    }
+
+    private void remove(GroupId group) throws MetadataUnavailableException {
         members.remove(group);
         try {
             if (raft.group(group).isPresent()) {

@@ -99,6 +99,11 @@ final class MachineState implements ReplicatedState {
     }
 
     @Override
+    public Optional<GroupId> forking() {
+        return machine.forking();
+    }
+
+    @Override
     public long timeMillis() {
         return machine.timeMillis();
     }

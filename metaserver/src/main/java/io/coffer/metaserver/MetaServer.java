@@ -360,6 +360,7 @@ public final class MetaServer implements Closeable, Measured {
                 founding,
                 this::founded);
         opened.push(member);
+        metrics.include(member);
         cluster = member;
     }
 

@@ -11,6 +11,7 @@ import io.coffer.common.metadata.encryption.RenewSeals;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
+import io.coffer.common.metadata.split.SplitCommand;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.usage.UsageCommand;
 import io.coffer.common.time.Ticker;
@@ -169,6 +170,7 @@ final class MetadataSpace {
             case UploadCommand<?> aboutUploads -> !(aboutUploads instanceof UploadCommand.AbortUpload);
             case PartitionCommand.OpenPartition _,
                     RenewSeals _,
+                    SplitCommand.ForkGroup _,
                     UsageCommand.RecordTraffic _,
                     RewriteCommand.ReplaceRuns _,
                     ReplicaCommand.PutReplica _,

@@ -22,6 +22,7 @@ import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.background.ClusterBackground;
+import io.coffer.metaserver.background.SplitLimits;
 import io.coffer.metaserver.consensus.GroupSpec;
 import io.coffer.metaserver.consensus.Peer;
 import io.coffer.metaserver.consensus.RaftSettings;
@@ -121,15 +122,23 @@ final class MetaCluster implements AutoCloseable {
     }
 
     MetaCluster(Path directory, int bucketGroups) {
+        this(directory, settings(bucketGroups));
+    }
+
+    MetaCluster(Path directory, ClusterBackground.Settings settings) {
         // Peers that come and go are what these tests are about; Ratis reports each of them many times over.
         ((Logger) LoggerFactory.getLogger("org.apache.ratis")).setLevel(Level.OFF);
         this.directory = directory;
-        this.settings = settings(bucketGroups);
+        this.settings = settings;
     }
 
     static ClusterBackground.Settings settings(int bucketGroups) {
+        return settings(bucketGroups, new SplitLimits());
+    }
+
+    static ClusterBackground.Settings settings(int bucketGroups, SplitLimits splitLimits) {
         return new ClusterBackground.Settings(
-                bucketGroups, Duration.ofMinutes(5), Duration.ofMillis(200), Duration.ofMillis(300));
+                bucketGroups, Duration.ofMinutes(5), Duration.ofMillis(200), Duration.ofMillis(300), splitLimits);
     }
 
     NodeId node(int number) {

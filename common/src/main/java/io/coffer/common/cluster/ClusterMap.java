@@ -196,6 +196,13 @@ public record ClusterMap(
                         .toList();
     }
 
+    /** The bucket groups that an earlier map lacks. A search of all groups must end with these, because a fork moves rows to its child. */
+    public List<GroupId> bucketGroupsSince(ClusterMap earlier) {
+        return bucketGroups().stream()
+                .filter(group -> group.isForked() && !earlier.groups().containsKey(group))
+                .toList();
+    }
+
     /**
      * Whether an operator has declared a disk permanently lost, which clears its path. Draining a lost node is not such a declaration, because
      * the drain may have begun before the node went away.

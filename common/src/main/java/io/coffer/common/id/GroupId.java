@@ -7,6 +7,9 @@ public record GroupId(int value) implements Comparable<GroupId> {
     /** Of a store of one process, which has no others. */
     public static final GroupId ONLY_BUCKETS = new GroupId(1);
 
+    /** Forks get their ids from here on, above those of the groups with which a cluster can be founded. */
+    public static final int FIRST_FORKED = 100;
+
     public GroupId {
         if (value < 0) {
             throw new IllegalArgumentException("group id must not be negative: " + value);
@@ -15,6 +18,10 @@ public record GroupId(int value) implements Comparable<GroupId> {
 
     public boolean isSystem() {
         return value == 0;
+    }
+
+    public boolean isForked() {
+        return value >= FIRST_FORKED;
     }
 
     @Override

@@ -37,6 +37,7 @@ public enum JobKind {
     ERASURE_CODING(Ownership.SHARE, Pause.ALLOWED, "extents", "Erasure-codes temporarily replicated extents."),
     EVENT_DELIVERY(Ownership.SHARE, Pause.ALLOWED, "", "Sends the events of buckets to their targets."),
     GROUP_MEMBERSHIP(Ownership.LEADER, Pause.REFUSED, "", "Moves the members and leaders of metadata groups."),
+    GROUP_SPLITS(Ownership.LEADER, Pause.REFUSED, "", "Splits large and busy metadata groups."),
     GROUP_VERSIONS(Ownership.LEADER, Pause.REFUSED, "", "Raises metadata groups to the cluster version."),
     HARDWARE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Reads the drives and sensors of a dataserver's host."),
     HISTORY(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the requests and the capacity of each minute."),

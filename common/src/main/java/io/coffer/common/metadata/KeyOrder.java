@@ -19,4 +19,9 @@ public final class KeyOrder {
         }
         return Integer.compare(a.length(), b.length());
     }
+
+    /** @param end exclusive; empty for no end */
+    public static boolean isWithin(String key, String start, String end) {
+        return compare(start, key) <= 0 && (end.isEmpty() || compare(key, end) < 0);
+    }
 }

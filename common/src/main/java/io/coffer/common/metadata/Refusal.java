@@ -81,6 +81,8 @@ public enum Refusal {
     NO_ALLOWANCE,
     /** A higher authority has set the quota; the detail is a message. */
     QUOTA_PROTECTED,
+    /** The group pauses while it forks. The refusal is not remembered, so the call is repeated under the same request id. */
+    SPLITTING,
     /** The disk that holds the metadata is nearly full. */
     NO_SPACE;
 

@@ -9,6 +9,7 @@ import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.SwitchKeys;
 import io.coffer.metaserver.MetaServerConfig;
 import io.coffer.metaserver.background.BackupRetention;
+import io.coffer.metaserver.background.SplitLimits;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +33,7 @@ public record MetaserverConfig(
         ServerConfig.Admin admin,
         Founding founding,
         Liveness liveness,
+        SplitLimits split,
         Memory memory,
         Duration scrubPeriod,
         ServerConfig.Tracing tracing,
@@ -50,6 +52,7 @@ public record MetaserverConfig(
                 new ServerConfig.Admin(new HostPort("127.0.0.1", 9102)),
                 new Founding(),
                 new Liveness(),
+                new SplitLimits(),
                 new Memory(),
                 ServerConfig.Storage.DEFAULT.scrubPeriod(),
                 new ServerConfig.Tracing(),

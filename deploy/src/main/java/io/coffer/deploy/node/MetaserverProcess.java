@@ -334,7 +334,8 @@ public final class MetaserverProcess implements RoleProcess {
                 config.founding().bucketGroups(),
                 config.liveness().lostAfter(),
                 defaults.nodes(),
-                defaults.membership());
+                defaults.membership(),
+                config.split());
     }
 
     /** Callers without a certificate can reach only the join service. */

@@ -7,6 +7,7 @@ import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
@@ -66,6 +67,9 @@ final class Calls {
             return answer.get(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             switch (e.getCause()) {
+                case RefusedException paused
+                when paused.refusal() == Refusal.SPLITTING ->
+                    throw new MetadataUnavailableException("the group is being split", paused);
                 case RefusedException refused -> throw refused;
                 case MetadataUnavailableException unavailable -> throw unavailable;
                 case null, default -> throw new IllegalStateException("a metadata call failed with a bug", e);

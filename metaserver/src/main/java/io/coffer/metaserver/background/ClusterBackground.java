@@ -4,6 +4,8 @@ import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import java.io.Closeable;
@@ -14,13 +16,16 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** The jobs that only a cluster needs: watching the nodes, and placing the metadata groups on metaservers. */
-public final class ClusterBackground implements Closeable {
+/** The jobs that only a cluster needs: watching the nodes, and placing and splitting the metadata groups. */
+public final class ClusterBackground implements Closeable, Measured {
     private final Scheduler.Running liveness;
     private final Scheduler.Running membership;
     private final ExecutorService movers;
+    private final SplitCounts splits;
 
-    private ClusterBackground(Scheduler.Running liveness, Scheduler.Running membership, ExecutorService movers) {
+    private ClusterBackground(
+            Scheduler.Running liveness, Scheduler.Running membership, ExecutorService movers, SplitCounts splits) {
+        this.splits = splits;
         this.liveness = liveness;
         this.membership = membership;
         this.movers = movers;
@@ -34,11 +39,14 @@ public final class ClusterBackground implements Closeable {
      * @param nodes between looks at the heartbeats
      * @param membership between looks at the groups
      */
-    public record Settings(int bucketGroups, Duration lostAfter, Duration nodes, Duration membership) {
+    public record Settings(
+            int bucketGroups, Duration lostAfter, Duration nodes, Duration membership, SplitLimits splits) {
+        private static final Duration SPLIT_PAUSE = Duration.ofMillis(2);
+        private static final Duration BETWEEN_SPLIT_CHECKS = Duration.ofMillis(500);
         private static final Duration BUSY_PAUSE = Duration.ofMillis(100);
 
-        public static final Settings DEFAULT =
-                new Settings(3, Duration.ofMinutes(5), Duration.ofMillis(500), Duration.ofSeconds(2));
+        public static final Settings DEFAULT = new Settings(
+                3, Duration.ofMinutes(5), Duration.ofMillis(500), Duration.ofSeconds(2), new SplitLimits());
     }
 
     /** @param policies the names of the configured protection policies, once they are known */
@@ -47,6 +55,7 @@ public final class ClusterBackground implements Closeable {
             MetadataClient client,
             Groups groups,
             GroupHost.All hosts,
+            GroupHost here,
             Heartbeats heartbeats,
             WallClock clock,
             Ticker ticker,
@@ -69,10 +78,21 @@ public final class ClusterBackground implements Closeable {
         Job liveness = Job.of(JobKind.NODE_WATCH, nodes, busy, settings.nodes());
         Job membership = Job.of(JobKind.GROUP_MEMBERSHIP, members, busy, settings.membership())
                 .late(members::lateness);
+        SplitCounts counts = new SplitCounts();
+        GroupSplitter splitter = new GroupSplitter(
+                new GroupSplit.Parts(calls, here, hosts, movers, ticker, settings.splits(), counts), groups);
+        Job splits = Job.of(JobKind.GROUP_SPLITS, splitter, Settings.SPLIT_PAUSE, Settings.BETWEEN_SPLIT_CHECKS);
         return new ClusterBackground(
                 scheduler.start(liveness.forLeaderOf(groups::ledSystemGroup)),
-                scheduler.start(membership.forLeaderOf(groups::ledSystemGroup)),
-                movers);
+                scheduler.start(List.of(
+                        membership.forLeaderOf(groups::ledSystemGroup), splits.forLeaderOf(groups::ledBucketGroups))),
+                movers,
+                counts);
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return splits.metrics();
     }
 
     @Override

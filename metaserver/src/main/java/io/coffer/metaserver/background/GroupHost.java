@@ -4,6 +4,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.metaserver.consensus.GroupSpec;
 import io.coffer.metaserver.consensus.MemberStatus;
 import io.coffer.metaserver.consensus.Peer;
 import java.util.List;
@@ -40,6 +41,17 @@ public interface GroupHost {
 
     /** Hands a group that it leads to another member. */
     void transfer(GroupId group, NodeId to) throws MetadataUnavailableException, InterruptedException;
+
+    /**
+     * Opens a member of a new group from the copy that its member of the paused parent has made; nothing happens when it is open.
+     *
+     * @param leads whether it stands for election at once, and the call waits until the group has a leader
+     */
+    void openFork(GroupId parent, GroupSpec child, boolean leads)
+            throws MetadataUnavailableException, InterruptedException;
+
+    /** Deletes its member of a group whose split was cancelled. It refuses if the member has ever applied a command. */
+    void discardFork(GroupId child) throws MetadataUnavailableException, InterruptedException;
 
     /** All metaservers. */
     @FunctionalInterface

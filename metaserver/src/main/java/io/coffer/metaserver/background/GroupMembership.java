@@ -13,6 +13,8 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.NodeCommand.SetGroup;
 import io.coffer.common.metadata.cluster.NodeCommand.SetGroupBehind;
 import io.coffer.common.metadata.cluster.NodeCommand.SetGroupLoad;
+import io.coffer.common.metadata.split.GetSplitStatus;
+import io.coffer.common.metadata.split.SplitStatus;
 import io.coffer.metaserver.consensus.MemberStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -163,6 +166,7 @@ final class GroupMembership implements Step {
         note(look);
         if (storesMoves) {
             noteLoads(look);
+            discardCancelledForks(look);
         }
         return anyMoved(begun) || intent.isPresent() ? Progress.MORE : Progress.DONE;
     }
@@ -241,6 +245,22 @@ final class GroupMembership implements Step {
             Thread.currentThread().interrupt();
         }
         return Optional.empty();
+    }
+
+    /** A member that was away while its split was undone is found here too. */
+    private void discardCancelledForks(HostedGroups look)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        for (Map.Entry<NodeId, GroupHost.Status> server : look.hosted().entrySet()) {
+            for (MemberStatus member : server.getValue().members()) {
+                GroupId group = member.group();
+                if (group.isForked()
+                        && !look.map().groups().containsKey(group)
+                        && calls.ask(GroupId.SYSTEM, new GetSplitStatus(group)) == SplitStatus.CANCELLED) {
+                    hosts.of(Objects.requireNonNull(look.map().nodes().get(server.getKey())))
+                            .discardFork(group);
+                }
+            }
+        }
     }
 
     private void noteLoads(HostedGroups look)

@@ -122,7 +122,7 @@ final class Reclaimer implements Step, Measured {
             if (!hold.mark(group, now).equals(mark)) {
                 return Progress.MORE;
             }
-            delete(group, due, true);
+            deleteUnshared(group, due, other -> hold.mark(other, now).orElse(Long.MAX_VALUE));
         } else if (mark.isPresent()) {
             List<ExtentSlice> kept = due(group, now);
             due = kept.isEmpty() ? kept : hold.toGiveUp(kept, readMap(), policies.get(), clock.millis());
@@ -130,7 +130,7 @@ final class Reclaimer implements Step, Measured {
                 hold.count(group, mark.getAsLong());
                 return Progress.DONE;
             }
-            delete(group, due, true);
+            deleteUnshared(group, due, SharedExtents.NOTHING_KEPT);
             hold.gaveUp(group, mark.getAsLong(), due);
         }
         if (mark.isEmpty()) {
@@ -152,6 +152,20 @@ final class Reclaimer implements Step, Measured {
                 .filter(slice -> !unstored.extents().contains(slice.extent()))
                 .limit(extentsPerStep)
                 .toList();
+    }
+
+    /** The extents that another group needs are only forgotten. */
+    private void deleteUnshared(GroupId group, List<ExtentSlice> due, SharedExtents.KeptFrom kept)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        Set<ExtentId> shared = storesPostponed
+                ? SharedExtents.neededElsewhere(
+                        calls, group, due.stream().map(ExtentSlice::extent).toList(), kept)
+                : Set.of();
+        tell(group, List.copyOf(shared), ReclaimCommand.ForgetExtents::new);
+        delete(
+                group,
+                due.stream().filter(slice -> !shared.contains(slice.extent())).toList(),
+                true);
     }
 
     /** Returns the number of extents that are gone. The others are postponed, if they come from the queue. */

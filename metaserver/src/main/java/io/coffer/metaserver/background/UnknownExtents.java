@@ -47,7 +47,22 @@ final class UnknownExtents {
                 removeListed(group, first, last, suspects);
             }
         }
-        for (GroupId group : all) {
+        removeNamed(all, suspects);
+        for (ClusterMap asked = map; !suspects.isEmpty() && !asked.groups().isEmpty(); ) {
+            // A group that has forked meanwhile may have dropped extents that its child names.
+            ClusterMap now = calls.map();
+            List<GroupId> forked = now.bucketGroupsSince(asked);
+            if (forked.isEmpty()) {
+                return;
+            }
+            removeNamed(forked, suspects);
+            asked = now;
+        }
+    }
+
+    private void removeNamed(List<GroupId> groups, Set<ExtentId> suspects)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        for (GroupId group : groups) {
             List<ExtentId> asked = suspects.stream().sorted().toList();
             suspects.clear();
             for (int from = 0; from < asked.size(); from += Limits.COMPARED_PER_STEP) {

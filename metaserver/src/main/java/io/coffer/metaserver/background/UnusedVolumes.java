@@ -67,6 +67,9 @@ final class UnusedVolumes implements Step {
 
     private @Nullable ExtentId after;
 
+    /** The map whose groups the current search covers. */
+    private ClusterMap searched = ClusterMap.EMPTY;
+
     /** @param policies the names of the configured protection policies */
     UnusedVolumes(Calls calls, Groups groups, Supplier<List<String>> policies, Ticker ticker) {
         this.calls = calls;
@@ -97,6 +100,11 @@ final class UnusedVolumes implements Step {
             return candidates.isEmpty() ? Progress.DONE : Progress.MORE;
         }
         if (unsearched.isEmpty()) {
+            ClusterMap now = calls.map();
+            unsearched.addAll(now.bucketGroupsSince(searched));
+            searched = now;
+        }
+        if (unsearched.isEmpty()) {
             List<VolumeId> empty = List.copyOf(candidates);
             candidates.clear();
             retire(empty);
@@ -122,6 +130,7 @@ final class UnusedVolumes implements Step {
             unsearched.clear();
             unsearched.addAll(bucketGroups(map));
             after = null;
+            searched = map;
         }
     }
 
@@ -182,7 +191,10 @@ final class UnusedVolumes implements Step {
             for (GroupId group : bucketGroups(map)) {
                 calls.tell(group, new ReclaimCommand.FenceVolumes(closed));
             }
-            fenced.addAll(closed);
+            // Otherwise a child may lack the fence, and the next round sets it again.
+            if (calls.map().bucketGroupsSince(map).isEmpty()) {
+                fenced.addAll(closed);
+            }
         }
     }
 

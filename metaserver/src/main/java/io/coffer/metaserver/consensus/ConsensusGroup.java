@@ -407,6 +407,11 @@ public final class ConsensusGroup implements Proposer {
                 received.sum());
     }
 
+    /** Whether it is a forked group that has applied no command. */
+    public boolean isUnusedFork() {
+        return group.isForked() && machine.figure(state -> state.applied().index()) == ForkCopies.START.index();
+    }
+
     /** Counts a command or a query towards the group's load. */
     public void countRequest() {
         received.increment();

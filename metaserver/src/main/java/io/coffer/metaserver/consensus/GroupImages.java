@@ -59,7 +59,7 @@ public final class GroupImages {
             String checkpoints = name + "/" + Checkpoints.DIRECTORY;
             images.createDirectories(votes);
             images.createDirectories(checkpoints);
-            writeVotes(images.subdirectory(votes), self, group.getValue());
+            writeVotes(images.subdirectory(votes), List.of(self), group.getValue());
             images.rename(stateOf(group.getKey()), checkpoints + "/" + group.getValue());
             images.syncDirectory(checkpoints);
         }
@@ -75,8 +75,8 @@ public final class GroupImages {
         metadata.syncDirectory("");
     }
 
-    /** Writes Ratis' files with the term and the members of a group, which is this server alone. */
-    private static void writeVotes(FileSystem votes, Peer self, LogPosition position) throws IOException {
+    /** Writes Ratis' files with the term and the members of a group. */
+    static void writeVotes(FileSystem votes, List<Peer> members, LogPosition position) throws IOException {
         votes.replace(
                 StoredGroups.TERM_AND_VOTE,
                 ("term=" + position.term() + "\nvotedFor=\n").getBytes(StandardCharsets.US_ASCII));
@@ -86,7 +86,9 @@ public final class GroupImages {
                         .setTerm(position.term())
                         .setIndex(position.index())
                         .setConfigurationEntry(RaftConfigurationProto.newBuilder()
-                                .addPeers(self.toRaftPeer().getRaftPeerProto()))
+                                .addAllPeers(members.stream()
+                                        .map(peer -> peer.toRaftPeer().getRaftPeerProto())
+                                        .toList()))
                         .build()
                         .toByteArray());
     }

@@ -320,6 +320,7 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
             if (open != null && open.applied().index() < at.index()) {
                 ByteBuffer batch = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
                 outcomes = proposal == null && isToBeSkipped(at) ? applyOrSkip(open, at, batch) : open.apply(at, batch);
+                stateDirectory.applied(open);
                 updateLastAppliedTermIndex(at.term(), at.index());
                 timeMillis = open.timeMillis();
                 failures = open.failures();

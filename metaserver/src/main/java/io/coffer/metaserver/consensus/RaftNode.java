@@ -247,6 +247,23 @@ public final class RaftNode implements Closeable {
         return open != null ? open : add(spec);
     }
 
+    /**
+     * Opens this node's member of a forked group unless it is open.
+     *
+     * @param leads whether it stands for election at once
+     */
+    public synchronized ConsensusGroup openFork(GroupId parent, GroupSpec child, boolean leads) throws IOException {
+        ConsensusGroup open = groups.get(child.group());
+        if (open == null) {
+            ForkCopies.install(directory, cluster, parent, child);
+            open = add(child);
+        }
+        if (leads && open.leader().isEmpty()) {
+            ForkCopies.stand(server, idOf(child.group()));
+        }
+        return open;
+    }
+
     /** Opens this node's member of a group, or creates it. */
     public synchronized ConsensusGroup add(GroupSpec spec) throws IOException {
         GroupId group = spec.group();
@@ -325,14 +342,17 @@ public final class RaftNode implements Closeable {
         groups.remove(group);
         unopened.remove(group);
         closeMember(id);
-        // A half-deleted group must not look like one: it goes away under another name.
-        String name = id.getUuid().toString();
-        if (directory.exists(name)) {
+        deleteWhole(directory, id.getUuid().toString());
+    }
+
+    /** A half-deleted directory must not be taken for a whole one, so it is renamed first. */
+    static void deleteWhole(FileSystem parent, String name) throws IOException {
+        if (parent.exists(name)) {
             String dying = name + FileSystem.TEMPORARY_SUFFIX;
-            directory.deleteRecursively(dying);
-            directory.rename(name, dying);
-            directory.syncDirectory("");
-            directory.deleteRecursively(dying);
+            parent.deleteRecursively(dying);
+            parent.rename(name, dying);
+            parent.syncDirectory("");
+            parent.deleteRecursively(dying);
         }
     }
 

@@ -50,6 +50,11 @@ public interface ReplicatedState extends Closeable {
         return Optional.empty();
     }
 
+    /** The group that is being forked from it. A checkpoint at the entry that names a child can be opened as that child. The applying thread asks. */
+    default Optional<GroupId> forking() {
+        return Optional.empty();
+    }
+
     /** Its time, milliseconds since 1970: no batch that it took was stamped later. The applying thread asks. */
     long timeMillis();
 

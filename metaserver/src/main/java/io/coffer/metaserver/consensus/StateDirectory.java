@@ -16,6 +16,7 @@ final class StateDirectory {
     private final FileSystem directory;
     private final ReplicatedState.Opener opener;
     private final Checkpoints checkpoints;
+    private final ForkCopies forks;
 
     /** @param directory the group's */
     StateDirectory(GroupId group, FileSystem directory, ReplicatedState.Opener opener) {
@@ -23,6 +24,12 @@ final class StateDirectory {
         this.directory = directory;
         this.opener = opener;
         this.checkpoints = new Checkpoints(directory);
+        this.forks = new ForkCopies(directory);
+    }
+
+    /** Is called after each entry that the state has applied. */
+    void applied(ReplicatedState state) {
+        forks.applied(state);
     }
 
     /**
@@ -60,6 +67,8 @@ final class StateDirectory {
         String real = directory
                 .realPath(NAME)
                 .orElseThrow(() -> new IOException("a group's directory must be on a real disk"));
-        return opener.open(group, real);
+        ReplicatedState opened = opener.open(group, real);
+        forks.opened(opened);
+        return opened;
     }
 }

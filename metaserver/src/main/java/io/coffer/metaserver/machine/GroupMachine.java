@@ -5,6 +5,7 @@ import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.split.Fork;
 import io.coffer.metaserver.command.ChangesHash;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.Difference;
@@ -23,6 +24,7 @@ import io.coffer.metaserver.rules.SystemGroupRules;
 import io.coffer.metaserver.state.InvariantViolation;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.content.QueueClock;
+import io.coffer.metaserver.state.split.SplitRules;
 import io.coffer.metaserver.store.AppliedIndex;
 import io.coffer.metaserver.store.GroupKind;
 import io.coffer.metaserver.store.GroupStore;
@@ -49,6 +51,9 @@ public final class GroupMachine implements AutoCloseable {
     /** The same on every member, whatever the failure: it is remembered with the request. */
     private static final String RULES_FAILED = "the rules of the metadata failed on this command";
 
+    /** The position at which the log of a forked group begins. */
+    public static final AppliedIndex FORKED = new AppliedIndex(1, 1);
+
     private final GroupStore store;
     private final GroupRules rules;
     private final GroupQueries queries;
@@ -73,6 +78,9 @@ public final class GroupMachine implements AutoCloseable {
     private volatile ChangesHash changes = ChangesHash.NONE;
     private volatile Optional<Difference> difference = Optional.empty();
 
+    /** The child for which the group is paused. Used by the applier. */
+    private Optional<GroupId> forking;
+
     /** The machine of the system group. */
     public GroupMachine(GroupStore store, SystemGroupQueries queries) {
         this(store, new SystemGroupRules(queries.map()), queries);
@@ -92,6 +100,7 @@ public final class GroupMachine implements AutoCloseable {
         failedAt = failedRow == null ? -1 : failedRow;
         failures = new Failures(failureMark, store.applied().index());
         hash = new RunningHash(store.applied().index());
+        forking = forking(store.begin());
         queries.opened(store);
     }
 
@@ -109,11 +118,26 @@ public final class GroupMachine implements AutoCloseable {
         try {
             return group.isSystem()
                     ? new GroupMachine(store, new SystemGroupQueries(map, nodes))
-                    : new GroupMachine(store, new BucketGroupRules(group), new BucketGroupQueries());
+                    : ofBuckets(group, store, new BucketGroupQueries());
         } catch (RuntimeException e) {
             store.abandon();
             throw e;
         }
+    }
+
+    /** The machine of a bucket group. A store that is the copy of a group at its fork becomes the child first, in the same way on every member. */
+    public static GroupMachine ofBuckets(GroupId group, GroupStore store, GroupQueries queries) {
+        Transaction tx = store.begin();
+        Fork fork = SplitRules.pending(tx);
+        if (fork != null && fork.child().equals(group)) {
+            Stamp stamp = Stamp.after(tx);
+            SplitRules.becomeChild(tx, stamp, fork);
+            tx.put(Tables.NUMBERS, Tables.CLOCK, stamp.end());
+            tx.delete(Tables.NUMBERS, Tables.FAILURES);
+            tx.delete(Tables.NUMBERS, Tables.FAILED_AT);
+            store.commit(tx, FORKED);
+        }
+        return new GroupMachine(store, new BucketGroupRules(group), queries);
     }
 
     /** Opens a group without tracking the nodes' heartbeats. */
@@ -183,6 +207,7 @@ public final class GroupMachine implements AutoCloseable {
             tx.put(Tables.NUMBERS, Tables.FAILURES, mark);
             tx.put(Tables.NUMBERS, Tables.FAILED_AT, at.index());
         }
+        Optional<GroupId> child = forking(tx);
         queries.changing(tx);
         long changed;
         try {
@@ -191,6 +216,7 @@ public final class GroupMachine implements AutoCloseable {
             queries.changed();
         }
         queries.committed();
+        forking = child;
         failureMark = mark;
         failedAt = failed.isEmpty() ? failedAt : at.index();
         failures = new Failures(mark, at.index());
@@ -206,6 +232,17 @@ public final class GroupMachine implements AutoCloseable {
             throw new InvariantViolation(
                     "the rules failed on other commands here than on the leader: the states differ");
         }
+    }
+
+    private Optional<GroupId> forking(Transaction tx) {
+        return store.kind() == GroupKind.BUCKET
+                ? Optional.ofNullable(SplitRules.pending(tx)).map(Fork::child)
+                : Optional.empty();
+    }
+
+    /** The child for which the group is paused. The applier asks. */
+    public Optional<GroupId> forking() {
+        return forking;
     }
 
     /** The version of the cluster that the group has reached. Any thread asks. */
@@ -247,6 +284,9 @@ public final class GroupMachine implements AutoCloseable {
         } catch (RefusedException e) {
             tx.rollback(before);
             outcome = new Outcome.Refused(e);
+            if (e.refusal() == Refusal.SPLITTING) {
+                return outcome;
+            }
         } catch (StoreException | InvariantViolation e) {
             // Other members may have what this one lacks.
             throw e;

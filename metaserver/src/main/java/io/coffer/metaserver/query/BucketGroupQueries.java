@@ -14,6 +14,7 @@ import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.replica.FindSeen;
 import io.coffer.common.metadata.rewrite.FindRuns;
 import io.coffer.common.metadata.rewrite.ListRevisits;
+import io.coffer.common.metadata.split.SplitQuery;
 import io.coffer.common.metadata.standin.ListStandIns;
 import io.coffer.common.metadata.tier.TierQuery;
 import io.coffer.common.metadata.upload.UploadQuery;
@@ -31,6 +32,8 @@ import io.coffer.metaserver.state.quota.AllowanceRules;
 import io.coffer.metaserver.state.reclaim.ReclaimQueries;
 import io.coffer.metaserver.state.rewrite.RewriteRules;
 import io.coffer.metaserver.state.rewrite.RunWalk;
+import io.coffer.metaserver.state.split.SplitQueries;
+import io.coffer.metaserver.state.split.SplitRules;
 import io.coffer.metaserver.state.standin.StandInQueries;
 import io.coffer.metaserver.state.upload.UploadQueries;
 import io.coffer.metaserver.state.usage.UsageQueries;
@@ -39,6 +42,7 @@ import io.coffer.metaserver.store.NotInMemoryException;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Snapshot;
 import io.coffer.metaserver.store.Steps;
+import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +51,12 @@ import org.jspecify.annotations.Nullable;
 public final class BucketGroupQueries implements GroupQueries {
     private final long steppedOver;
     private final HeldSnapshots snapshots = new HeldSnapshots(Ticker.SYSTEM);
+
+    /** Set before the commit that pauses the group for a fork, and cleared after the one that ends the pause. */
+    private volatile boolean paused;
+
+    /** Whether the commit under way leaves the group paused. Used by the applier. */
+    private boolean pausing;
 
     public BucketGroupQueries() {
         this(StateLimits.STEPPED_OVER);
@@ -59,6 +69,7 @@ public final class BucketGroupQueries implements GroupQueries {
 
     @Override
     public Reply answer(GroupStore store, Query<?> query) throws RefusedException {
+        requireServing(query);
         if (query instanceof SnapshotQuery<?> held) {
             long id = held.snapshot().id();
             return switch (held) {
@@ -73,8 +84,32 @@ public final class BucketGroupQueries implements GroupQueries {
         }
     }
 
+    /** A snapshot from before the pause may still be read. */
+    private void requireServing(Query<?> query) throws RefusedException {
+        if (paused
+                && !(query instanceof SplitQuery.GetSplitState
+                        || query instanceof SnapshotQuery.ReadSnapshot
+                        || query instanceof SnapshotQuery.ReleaseSnapshot)) {
+            throw new RefusedException(Refusal.SPLITTING);
+        }
+    }
+
+    @Override
+    public void opened(GroupStore store) {
+        paused = SplitRules.pending(store.begin()) != null;
+    }
+
+    @Override
+    public void changing(Transaction changes) {
+        pausing = SplitRules.pending(changes) != null;
+        if (pausing) {
+            paused = true;
+        }
+    }
+
     @Override
     public void committed() {
+        paused = pausing;
         snapshots.releaseAbandoned();
     }
 
@@ -88,6 +123,7 @@ public final class BucketGroupQueries implements GroupQueries {
         if (!isShort(query)) {
             return Optional.empty();
         }
+        requireServing(query);
         try (Snapshot memory = store.memory()) {
             return Optional.of(answer(store, memory, query));
         } catch (NotInMemoryException e) {
@@ -126,6 +162,7 @@ public final class BucketGroupQueries implements GroupQueries {
                 };
             case ReclaimQuery<?> q -> ReclaimQueries.answer(reader, q);
             case ChangeQuery<?> q -> ChangeQueries.answer(reader, q);
+            case SplitQuery<?> q -> SplitQueries.answer(reader, q, store.requests()::perSecond);
             case FindSeen q -> ReplicaRules.answer(reader, q);
             case GetUsage q -> BucketQueries.usage(reader, q);
             case GetAllowances q -> AllowanceRules.answer(reader, q);

@@ -1,6 +1,7 @@
 package io.coffer.metaserver.query;
 
 import io.coffer.common.cluster.ClusterMapDelta;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -12,6 +13,7 @@ import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.quota.QuotaQuery;
 import io.coffer.common.metadata.rate.RateQuery;
 import io.coffer.common.metadata.rewrite.ListConversions;
+import io.coffer.common.metadata.split.GetSplitStatus;
 import io.coffer.common.metadata.usage.UsageQuery;
 import io.coffer.metaserver.state.account.AccountQueries;
 import io.coffer.metaserver.state.bucket.BucketQueries;
@@ -22,6 +24,7 @@ import io.coffer.metaserver.state.cluster.CommittedMap;
 import io.coffer.metaserver.state.cluster.MapChanges;
 import io.coffer.metaserver.state.identity.IdentityQueries;
 import io.coffer.metaserver.state.rate.RateRules;
+import io.coffer.metaserver.state.split.LayoutRules;
 import io.coffer.metaserver.state.usage.UsageQueries;
 import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.GroupStore;
@@ -133,6 +136,7 @@ public final class SystemGroupQueries implements GroupQueries {
         return switch (query) {
             case BucketQuery<?> q -> BucketQueries.answer(reader, q);
             case ListConversions q -> ConversionRules.list(reader, q);
+            case GetSplitStatus(GroupId child) -> LayoutRules.status(reader, child);
             case RateQuery q -> RateRules.answer(reader, q);
             case QuotaQuery q -> QuotaRules.answer(reader, q);
             case UsageQuery<?> q -> UsageQueries.answer(reader, q);

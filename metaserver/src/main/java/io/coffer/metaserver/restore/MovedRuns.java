@@ -77,7 +77,7 @@ final class MovedRuns {
                 Rows<V> rows = before.scan(table, new byte[0], null)) {
             while (rows.valid()) {
                 Transaction tx = store.begin();
-                Stamp stamp = RestoredMetadata.nextStamp(tx);
+                Stamp stamp = Stamp.after(tx);
                 RunMoves moves = new RunMoves(tx, stamp);
                 int count = 0;
                 for (; count < ROWS_AT_ONCE && rows.valid(); count++, rows.next()) {

@@ -219,7 +219,7 @@ final class RenewedCluster {
 
     /** Has a bucket group serve what the system group says, with the same settings. */
     static void renew(Transaction group, Map<Long, StoredPartition> partitions) {
-        each(group, QuotaRows.ALLOWANCES, QuotaRows.LETTER, (row, _) -> group.delete(QuotaRows.ALLOWANCES, row));
+        AllowanceRules.clear(group);
         partitions.values().forEach(wanted -> {
             AllowanceRules.count(
                     group,

@@ -12,6 +12,7 @@ import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemGroupQuery;
@@ -111,12 +112,15 @@ public final class RestoredMetadata implements AutoCloseable {
             if (!opened.stores.keySet().containsAll(opened.map().groups().keySet())) {
                 throw new DamagedException("the backup lacks a metadata group");
             }
+            for (GroupId group : opened.bucketGroups()) {
+                RestoredForks.settle(group, opened.store(group), opened.map());
+            }
             int count = Math.clamp(Math.ceilDiv(opened.map().disks().size(), DISKS_PER_STORE), 1, MAX_LISTING_STORES);
             StoreResources.requireBackgroundThreads(Math.min(count, THREADS));
             opened.listings.open(listings, count, opened.resources);
             complete = true;
             return opened;
-        } catch (StoreException e) {
+        } catch (StoreException | RefusedException e) {
             throw new IOException(e.getMessage(), e);
         } finally {
             if (!complete) {
@@ -239,6 +243,7 @@ public final class RestoredMetadata implements AutoCloseable {
                 }
                 Transaction tx = store.begin();
                 RenewedCluster.renew(tx, expected);
+                RestoredForks.shareAll(tx);
                 RestoredCopies.dropAll(tx, clockMillis(tx));
                 ClusterVersionRules.raise(tx, version);
                 positions.put(group, commit(store, tx, notes.lastMillis(), nowMillis));
@@ -266,25 +271,25 @@ public final class RestoredMetadata implements AutoCloseable {
     }
 
     private static void purge(GroupId group, GroupStore store, StoredPartition unknown) throws RefusedException {
-        BucketGroupRules rules = new BucketGroupRules(group);
         ByteBuffer after = ByteBuffer.allocate(0);
         do {
-            Transaction tx = store.begin();
-            Stamp stamp = nextStamp(tx);
-            Reply reply = rules.apply(
-                    tx,
-                    stamp,
-                    new RequestId(0, 0),
-                    new PurgePartition(unknown.bucket(), unknown.partition().id(), after, PURGED_AT_ONCE, 0));
-            tx.put(Tables.NUMBERS, Tables.CLOCK, stamp.end());
-            store.commit(tx, store.applied());
-            after = ((PurgedReply) reply).last();
+            after = ((PurgedReply) apply(
+                            group,
+                            store,
+                            new PurgePartition(
+                                    unknown.bucket(), unknown.partition().id(), after, PURGED_AT_ONCE, 0)))
+                    .last();
         } while (after.hasRemaining());
     }
 
-    /** The stamp for a change of a group's rows. The caller stores its end as the group's clock. */
-    static Stamp nextStamp(Transaction tx) {
-        return new Stamp(number(tx, Tables.CLOCK) + 1, number(tx, Tables.LOCK_CLOCK));
+    /** Applies a command to a bucket group outside its log. */
+    static Reply apply(GroupId group, GroupStore store, Command<?> command) throws RefusedException {
+        Transaction tx = store.begin();
+        Stamp stamp = Stamp.after(tx);
+        Reply reply = new BucketGroupRules(group).apply(tx, stamp, new RequestId(0, 0), command);
+        tx.put(Tables.NUMBERS, Tables.CLOCK, stamp.end());
+        store.commit(tx, store.applied());
+        return reply;
     }
 
     /** The time of a group's last command. */

@@ -215,6 +215,13 @@ public final class CallerRights implements ServerInterceptor {
                     SET_DISK_SLOW,
                     POSTPONE_EXTENTS,
                     SET_GROUP_LOAD,
+                    COUNT_CUT,
+                    FORK_GROUP,
+                    END_FORK,
+                    DROP_LEFTOVERS,
+                    BEGIN_SPLIT,
+                    FINISH_SPLIT,
+                    CANCEL_SPLIT,
                     DELETE_VOLUME -> caller.role() == Node.Role.METASERVER;
             case SET_DOCUMENT -> maySee(caller, command.getSetDocument().getName());
             default -> caller.role() != Node.Role.DATASERVER;

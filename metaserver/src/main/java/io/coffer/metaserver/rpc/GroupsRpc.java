@@ -4,6 +4,7 @@ import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.metaserver.background.GroupHost;
+import io.coffer.metaserver.consensus.GroupSpec;
 import io.coffer.metaserver.consensus.MemberStatus;
 import io.coffer.metaserver.consensus.Peer;
 import io.coffer.proto.rpc.GroupsGrpc;
@@ -99,6 +100,27 @@ public final class GroupsRpc extends GroupsGrpc.GroupsImplBase {
     public void transfer(TransferRequest message, StreamObserver<Done> out) {
         serve(out, () -> {
             host.transfer(new GroupId(message.getGroup()), IdCodec.node(message.getTo()));
+            out.onNext(Done.getDefaultInstance());
+        });
+    }
+
+    @Override
+    public void openFork(MetadataMessages.OpenForkRequest message, StreamObserver<Done> out) {
+        serve(out, () -> {
+            List<Peer> members =
+                    message.getMembersList().stream().map(GroupsRpc::decode).toList();
+            host.openFork(
+                    new GroupId(message.getParent()),
+                    new GroupSpec(new GroupId(message.getChild()), members),
+                    message.getLeads());
+            out.onNext(Done.getDefaultInstance());
+        });
+    }
+
+    @Override
+    public void discardFork(DropRequest message, StreamObserver<Done> out) {
+        serve(out, () -> {
+            host.discardFork(new GroupId(message.getGroup()));
             out.onNext(Done.getDefaultInstance());
         });
     }

@@ -5,6 +5,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.metaserver.background.GroupHost;
+import io.coffer.metaserver.consensus.GroupSpec;
 import io.coffer.metaserver.consensus.MemberStatus;
 import io.coffer.metaserver.consensus.Peer;
 import io.coffer.proto.rpc.GroupsGrpc;
@@ -88,6 +89,23 @@ public final class RemoteGroupHost implements GroupHost {
                 .setTo(IdCodec.encode(to.value()))
                 .build();
         call(RpcLimits.PEER_CALL, stub -> stub.transfer(request));
+    }
+
+    @Override
+    public void openFork(GroupId parent, GroupSpec child, boolean leads) throws MetadataUnavailableException {
+        MetadataMessages.OpenForkRequest request = MetadataMessages.OpenForkRequest.newBuilder()
+                .setParent(parent.value())
+                .setChild(child.group().value())
+                .addAllMembers(child.peers().stream().map(GroupsRpc::encode).toList())
+                .setLeads(leads)
+                .build();
+        call(RpcLimits.PEER_CALL, stub -> stub.openFork(request));
+    }
+
+    @Override
+    public void discardFork(GroupId child) throws MetadataUnavailableException {
+        DropRequest request = DropRequest.newBuilder().setGroup(child.value()).build();
+        call(RpcLimits.PEER_CALL, stub -> stub.discardFork(request));
     }
 
     private <A> A call(Duration atMost, Function<GroupsGrpc.GroupsBlockingStub, A> call)

@@ -18,6 +18,7 @@ import io.coffer.common.metadata.quota.SetAllowance;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
+import io.coffer.common.metadata.split.SplitCommand;
 import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.tier.TierCommand;
 import io.coffer.common.metadata.upload.UploadCommand;
@@ -36,6 +37,7 @@ import io.coffer.metaserver.state.object.TierRules;
 import io.coffer.metaserver.state.quota.AllowanceRules;
 import io.coffer.metaserver.state.reclaim.ReclaimRules;
 import io.coffer.metaserver.state.rewrite.RewriteRules;
+import io.coffer.metaserver.state.split.SplitRules;
 import io.coffer.metaserver.state.standin.StandInRules;
 import io.coffer.metaserver.state.upload.UploadRules;
 import io.coffer.metaserver.store.Transaction;
@@ -48,6 +50,7 @@ public final class BucketGroupRules implements GroupRules {
     private final UploadRules uploads;
     private final ReclaimRules reclaim;
     private final ReplicaRules replicas;
+    private final SplitRules splits;
 
     /** @param self the group whose rules these are: the owner of the extents it is the first to commit */
     public BucketGroupRules(GroupId self) {
@@ -55,12 +58,14 @@ public final class BucketGroupRules implements GroupRules {
         partitions = new PartitionRules(self);
         objects = new ObjectRules(contents);
         uploads = new UploadRules(contents);
+        splits = new SplitRules(self, contents);
         reclaim = new ReclaimRules(contents);
         replicas = new ReplicaRules(contents, UploadRules::assembleReplica);
     }
 
     @Override
     public Reply apply(Transaction tx, Stamp stamp, RequestId request, Command<?> command) throws RefusedException {
+        SplitRules.requireServing(tx, command);
         PartitionRef grown = mayGrow(command);
         StoredPartition stored = grown == null ? null : tx.partition(BucketRows.PARTITIONS, grown.partition());
         if (stored == null || stored.settings().quotas().isEmpty()) {
@@ -115,6 +120,7 @@ public final class BucketGroupRules implements GroupRules {
             case ChangeCommand.SetSubscriptions c -> PartitionRules.subscribe(tx, stamp, c);
             case ChangeCommand<?> c -> ChangeRules.apply(tx, stamp, c);
             case ReplicaCommand<?> c -> replicas.apply(tx, stamp, c);
+            case SplitCommand c -> splits.apply(tx, stamp, c);
             case ReclaimCommand<?> c -> reclaim.apply(tx, stamp, c);
             default -> throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a command of a bucket group");
         };

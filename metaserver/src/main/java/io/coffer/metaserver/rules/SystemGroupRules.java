@@ -16,6 +16,7 @@ import io.coffer.common.metadata.identity.Subjects;
 import io.coffer.common.metadata.quota.QuotaCommand;
 import io.coffer.common.metadata.rate.SetRates;
 import io.coffer.common.metadata.rewrite.ConversionCommand;
+import io.coffer.common.metadata.split.LayoutCommand;
 import io.coffer.common.metadata.usage.UsageCommand;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.account.AccountIndexes;
@@ -31,6 +32,7 @@ import io.coffer.metaserver.state.cluster.NodeRules;
 import io.coffer.metaserver.state.cluster.VolumeRules;
 import io.coffer.metaserver.state.identity.IdentityRules;
 import io.coffer.metaserver.state.rate.RateRules;
+import io.coffer.metaserver.state.split.LayoutRules;
 import io.coffer.metaserver.state.usage.UsageRules;
 import io.coffer.metaserver.store.Transaction;
 
@@ -58,6 +60,7 @@ public final class SystemGroupRules implements GroupRules {
             case BucketCommand<?> c -> BucketRules.apply(tx, stamp, c);
             case ProtectionCommand c -> ProtectionRules.apply(tx, c);
             case ConversionCommand c -> ConversionRules.apply(tx, stamp, c);
+            case LayoutCommand<?> c -> LayoutRules.apply(tx, c);
             case SetRates c -> RateRules.apply(tx, c);
             case QuotaCommand<?> c -> QuotaRules.apply(tx, stamp, c);
             case UsageCommand<?> c -> UsageRules.apply(tx, stamp, c);

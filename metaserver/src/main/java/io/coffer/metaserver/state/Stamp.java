@@ -1,5 +1,9 @@
 package io.coffer.metaserver.state;
 
+import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Tables;
+import java.util.Objects;
+
 /**
  * The time of one command: the group's hybrid logical clock in microseconds since 1970. It never repeats or goes back within
  * a group, and is the same on every replica.
@@ -19,6 +23,13 @@ public final class Stamp {
         start = micros;
         lockClock = lockMicros;
         last = micros - 1;
+    }
+
+    /** The stamp for a change of a group's rows outside its log. The caller stores its end as the group's clock. */
+    public static Stamp after(Reader rows) {
+        return new Stamp(
+                Objects.requireNonNullElse(rows.get(Tables.NUMBERS, Tables.CLOCK), 0L) + 1,
+                Objects.requireNonNullElse(rows.get(Tables.NUMBERS, Tables.LOCK_CLOCK), 0L));
     }
 
     /** The moment the command is applied. */

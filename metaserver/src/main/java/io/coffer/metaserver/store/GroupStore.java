@@ -1,6 +1,7 @@
 package io.coffer.metaserver.store;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.time.Ticker;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -61,6 +62,7 @@ public final class GroupStore implements AutoCloseable {
     private final List<ColumnFamilyHandle> allHandles;
     private final List<AutoCloseable> owned;
     private final WriteBuffers writeBuffers;
+    private final RequestRates requests = new RequestRates(Ticker.SYSTEM);
     private final LongAdder steppedOver = new LongAdder();
     private final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
     private final ReadOptions latest = new ReadOptions();
@@ -200,6 +202,10 @@ public final class GroupStore implements AutoCloseable {
     /** The column families that a kind of group has. */
     public static List<Family> families(GroupKind kind) {
         return Family.of(kind);
+    }
+
+    public RequestRates requests() {
+        return requests;
     }
 
     public GroupKind kind() {

@@ -14,6 +14,9 @@ public interface Reader {
         return get(table, Keys.partition(id));
     }
 
+    /** Counts a request towards the load of a partition, which is kept in memory and is no part of the state. */
+    default void noteRequest(PartitionId partition) {}
+
     /**
      * The rows from {@code from}, inclusive, to {@code to}, exclusive, standing at the first.
      *
@@ -36,6 +39,17 @@ public interface Reader {
         try (Rows<V> rows = scan(view, from, to)) {
             return rows.valid() ? rows.value() : null;
         }
+    }
+
+    /** The keys of all rows that begin with {@code prefix}. */
+    default <V> List<byte[]> keys(View<V> view, byte[] prefix) {
+        List<byte[]> keys = new ArrayList<>();
+        try (Rows<V> rows = scanPrefix(view, prefix)) {
+            for (; rows.valid(); rows.next()) {
+                keys.add(rows.key());
+            }
+        }
+        return keys;
     }
 
     /** The values of all rows whose keys begin with {@code prefix}. */

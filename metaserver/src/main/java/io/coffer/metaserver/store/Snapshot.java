@@ -35,6 +35,11 @@ public final class Snapshot implements Reader, AutoCloseable {
     }
 
     @Override
+    public void noteRequest(PartitionId partition) {
+        store.requests().add(partition);
+    }
+
+    @Override
     public <V> @Nullable V partition(Table<V> table, PartitionId id) {
         return partitions == null
                 ? Reader.super.partition(table, id)

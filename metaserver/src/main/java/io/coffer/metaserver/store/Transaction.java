@@ -93,6 +93,11 @@ public final class Transaction implements Reader {
     }
 
     @Override
+    public void noteRequest(PartitionId partition) {
+        store.requests().add(partition);
+    }
+
+    @Override
     public <V> @Nullable V partition(Table<V> table, PartitionId id) {
         KnownPartitions stored = touches(Family.PARTITIONS) ? null : store.partitions();
         return stored == null

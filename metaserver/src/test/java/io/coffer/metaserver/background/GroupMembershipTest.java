@@ -8,6 +8,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.time.ManualTime;
+import io.coffer.metaserver.consensus.GroupSpec;
 import io.coffer.metaserver.consensus.MemberStatus;
 import io.coffer.metaserver.consensus.Peer;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -79,6 +80,16 @@ final class GroupMembershipTest {
 
         Host(Node node) {
             this.node = node;
+        }
+
+        @Override
+        public void openFork(GroupId parent, GroupSpec child, boolean leads) {
+            throw new AssertionError("no group is split");
+        }
+
+        @Override
+        public void discardFork(GroupId child) {
+            throw new AssertionError("no group is split");
         }
 
         @Override

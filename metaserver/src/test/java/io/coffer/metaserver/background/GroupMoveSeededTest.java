@@ -12,6 +12,7 @@ import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.suite.Seeds;
 import io.coffer.common.time.ManualTime;
+import io.coffer.metaserver.consensus.GroupSpec;
 import io.coffer.metaserver.consensus.MemberStatus;
 import io.coffer.metaserver.consensus.Peer;
 import java.time.Duration;
@@ -128,6 +129,16 @@ final class GroupMoveSeededTest {
 
         Host(NodeId node) {
             this.node = node;
+        }
+
+        @Override
+        public void openFork(GroupId parent, GroupSpec child, boolean leads) {
+            throw new AssertionError("no group is split");
+        }
+
+        @Override
+        public void discardFork(GroupId child) {
+            throw new AssertionError("no group is split");
         }
 
         @Override

@@ -14,10 +14,9 @@ import io.coffer.metaserver.query.GroupQueries;
 import io.coffer.metaserver.query.MapListener;
 import io.coffer.metaserver.query.NodeVersions;
 import io.coffer.metaserver.query.SystemGroupQueries;
-import io.coffer.metaserver.rules.BucketGroupRules;
 import io.coffer.metaserver.rules.CommandBounds;
-import io.coffer.metaserver.rules.SystemGroupRules;
 import io.coffer.metaserver.store.GroupKind;
+import io.coffer.metaserver.store.GroupStore;
 import io.coffer.metaserver.store.MemoryGroupStore;
 import io.coffer.metaserver.store.Table;
 import io.coffer.metaserver.store.Transaction;
@@ -35,14 +34,27 @@ final class MemoryGroup implements AutoCloseable {
     private long lastEntryMillis;
 
     MemoryGroup(GroupId id, NodeVersions nodes) {
-        store = new MemoryGroupStore(id.isSystem() ? GroupKind.SYSTEM : GroupKind.BUCKET);
+        this(id, nodes, new MemoryGroupStore(id.isSystem() ? GroupKind.SYSTEM : GroupKind.BUCKET));
+    }
+
+    private MemoryGroup(GroupId id, NodeVersions nodes, MemoryGroupStore store) {
+        this.store = store;
         queries = id.isSystem() ? new SystemGroupQueries(MapListener.NONE, nodes) : new BucketGroupQueries();
-        machine = new GroupMachine(
-                store.rows(),
-                queries instanceof SystemGroupQueries system
-                        ? new SystemGroupRules(system.map())
-                        : new BucketGroupRules(id),
-                queries);
+        machine = queries instanceof SystemGroupQueries system
+                ? new GroupMachine(store.rows(), system)
+                : GroupMachine.ofBuckets(id, store.rows(), queries);
+    }
+
+    /** The child of this paused group. */
+    MemoryGroup fork(GroupId child) {
+        MemoryGroup forked = new MemoryGroup(child, NodeVersions.NONE, store.copy());
+        forked.term = GroupMachine.FORKED.term() + 1;
+        forked.index = GroupMachine.FORKED.index() + 1;
+        return forked;
+    }
+
+    GroupStore rows() {
+        return store.rows();
     }
 
     GroupMachine machine() {

@@ -26,6 +26,7 @@ import io.coffer.metaserver.query.NodeVersions;
 import io.coffer.metaserver.state.bucket.BucketRows;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.cluster.ClusterRows;
+import io.coffer.metaserver.store.GroupStore;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
 import java.time.Duration;
@@ -37,6 +38,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The metadata groups of a cluster in memory, with the metaserver's own rules, queries and rows. There is no Raft and no leader, so a call is
@@ -177,6 +179,22 @@ public final class MemoryMetadata implements MetadataClient, AutoCloseable {
 
     public <R extends Reply> R tell(SystemGroupCommand<R> command) {
         return tell(GroupId.SYSTEM, command);
+    }
+
+    /** Splits its groups as a leader does. */
+    public MemorySplits splits() {
+        return new MemorySplits(this);
+    }
+
+    /** Makes the child of a paused group from its rows, unless it exists. */
+    public synchronized void openFork(GroupId parent, GroupId child) {
+        MemoryGroup paused = group(parent);
+        groups.computeIfAbsent(child, paused::fork);
+    }
+
+    /** Reads the rows of a group. */
+    public synchronized <T> T read(GroupId group, Function<GroupStore, T> reader) {
+        return reader.apply(group(group).rows());
     }
 
     /** Begins another term in a group. */

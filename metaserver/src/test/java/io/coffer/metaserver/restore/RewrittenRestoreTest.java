@@ -181,7 +181,7 @@ final class RewrittenRestoreTest extends RestoreFixture {
                             takenMillis + 31 * DAY);
         }
 
-        List<ExtentSlice> due = ReclaimQueue.extents(tx, Long.MAX_VALUE, 10);
+        List<ExtentSlice> due = ReclaimQueue.extents(tx, 0, Long.MAX_VALUE, 10);
         assertThat(due).extracting(ExtentSlice::extent).containsExactlyInAnyOrder(own, mixed);
         assertThat(due)
                 .as("only chunks in the volumes of the map are deleted")

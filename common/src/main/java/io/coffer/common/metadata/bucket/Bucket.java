@@ -4,8 +4,10 @@ import io.coffer.common.codec.IdCodec;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
+import io.coffer.common.id.GroupId;
 import io.coffer.proto.metadata.ValueMessages;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A bucket.
@@ -108,6 +110,21 @@ public record Bucket(
     public Bucket withPolicy(String newPolicy) {
         return new Bucket(
                 id, name, owner, region, createdMillis, state, newPolicy, partitions, settings, tenant, anyCase);
+    }
+
+    public Bucket withPartitions(List<Partition> others) {
+        return new Bucket(id, name, owner, region, createdMillis, state, policy, others, settings, tenant, anyCase);
+    }
+
+    /** A group holds at most one partition of a bucket. */
+    public Optional<Partition> partitionIn(GroupId group) {
+        return partitions.stream()
+                .filter(partition -> partition.group().equals(group))
+                .findFirst();
+    }
+
+    public boolean isKeptWhole() {
+        return settings.revisionOf(DocumentKind.KEEP_WHOLE) != 0;
     }
 
     public Bucket withState(State newState) {

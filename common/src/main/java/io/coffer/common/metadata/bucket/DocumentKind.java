@@ -14,6 +14,8 @@ public enum DocumentKind {
     LOGGING,
     DELIVERY,
     INVENTORY,
+    /** An empty document, whose presence keeps the partitions of the bucket from being cut. */
+    KEEP_WHOLE,
     /** The consumers of the change log, which the partitions must know too. */
     SUBSCRIPTIONS;
 
@@ -29,6 +31,7 @@ public enum DocumentKind {
             case LOGGING -> ValueMessages.DocumentKind.LOGGING;
             case DELIVERY -> ValueMessages.DocumentKind.DELIVERY;
             case INVENTORY -> ValueMessages.DocumentKind.INVENTORY;
+            case KEEP_WHOLE -> ValueMessages.DocumentKind.KEEP_WHOLE;
             case SUBSCRIPTIONS -> ValueMessages.DocumentKind.SUBSCRIPTIONS;
         };
     }
@@ -45,6 +48,7 @@ public enum DocumentKind {
             case LOGGING -> DocumentKind.LOGGING;
             case DELIVERY -> DocumentKind.DELIVERY;
             case INVENTORY -> DocumentKind.INVENTORY;
+            case KEEP_WHOLE -> DocumentKind.KEEP_WHOLE;
             case SUBSCRIPTIONS -> DocumentKind.SUBSCRIPTIONS;
             case NO_DOCUMENT, UNRECOGNIZED -> throw new IllegalArgumentException("unknown kind of document");
         };

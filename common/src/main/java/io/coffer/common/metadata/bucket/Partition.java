@@ -2,6 +2,7 @@ package io.coffer.common.metadata.bucket;
 
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
+import io.coffer.common.metadata.KeyOrder;
 import io.coffer.proto.metadata.ValueMessages;
 
 /**
@@ -12,6 +13,10 @@ import io.coffer.proto.metadata.ValueMessages;
  * @param epoch rises whenever the range or the group changes
  */
 public record Partition(PartitionId id, String startKey, String endKey, GroupId group, long epoch) {
+    public boolean contains(String key) {
+        return KeyOrder.isWithin(key, startKey, endKey);
+    }
+
     public ValueMessages.Partition toMessage() {
         return ValueMessages.Partition.newBuilder()
                 .setId(id.value())

@@ -35,6 +35,12 @@ public record ChangeCursor(
         return new ChangeCursor(consumer, watch, position, 0, 0, 0, 0, "", 0, 0);
     }
 
+    /** The cursor with a lease that no gateway holds. */
+    public ChangeCursor blockedUntil(long millis) {
+        return new ChangeCursor(
+                consumer, watch, position, 0, millis, deliveredMillis, failures, failure, retryMillis, wakeMillis);
+    }
+
     public ChangeCursor wokenAt(long millis) {
         return new ChangeCursor(
                 consumer,

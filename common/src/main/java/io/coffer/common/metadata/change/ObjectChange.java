@@ -38,7 +38,9 @@ public record ObjectChange(
         /** A transition, or a recall. */
         CLASS_SET,
         RESTORE_BEGUN,
-        RESTORE_COMPLETED
+        RESTORE_COMPLETED,
+        /** Takes the place of an entry from before a cut whose key belongs to another group, which delivers it. */
+        IN_OTHER_GROUP
     }
 
     /** The constants have the names of those in the message. */
@@ -60,6 +62,11 @@ public record ObjectChange(
                 etag,
                 contentType,
                 new Origin(origin.operation(), "", "", ""));
+    }
+
+    public ObjectChange inOtherGroup() {
+        return new ObjectChange(
+                tick, Kind.IN_OTHER_GROUP, cause, key, version, nullVersion, size, etag, contentType, origin);
     }
 
     public long millis() {

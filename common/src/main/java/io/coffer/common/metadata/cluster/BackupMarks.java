@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The time of each bucket group's reclaim queue before a backup copied the group. The backup names no extent that came due earlier, so all later ones
@@ -43,11 +44,13 @@ public record BackupMarks(Map<GroupId, Long> finished, Map<GroupId, Long> begun)
         return new BackupMarks(marks, begun.equals(marks) ? Map.of() : begun);
     }
 
-    /** The group's earliest mark that is later than {@code afterMillis}. */
+    /** The group's earliest mark that is later than {@code afterMillis}. A group that was forked after a backup began has the marks of all others. */
     public OptionalLong earliest(GroupId group, long afterMillis) {
         return List.of(finished, begun).stream()
-                .filter(marks -> marks.containsKey(group))
-                .mapToLong(marks -> marks.getOrDefault(group, 0L))
+                .flatMap(marks -> group.isForked() && !marks.containsKey(group)
+                        ? marks.values().stream()
+                        : Stream.ofNullable(marks.get(group)))
+                .mapToLong(Long::longValue)
                 .filter(mark -> mark > afterMillis)
                 .min();
     }

@@ -26,14 +26,21 @@ public sealed interface ReclaimQuery<R extends Reply> extends BucketGroupQuery<R
     }
 
     /** Extents on the reclaim queue that are due at a time of the queue's clock, oldest first. */
-    record DueExtents(long nowMillis, int limit) implements ReclaimQuery<ReclaimReply> {
+    record DueExtents(long fromMillis, long nowMillis, int limit) implements ReclaimQuery<ReclaimReply> {
+        public DueExtents(long nowMillis, int limit) {
+            this(0, nowMillis, limit);
+        }
+
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getDueExtentsBuilder().setNowMillis(nowMillis).setLimit(limit);
+            envelope.getDueExtentsBuilder()
+                    .setFromMillis(fromMillis)
+                    .setNowMillis(nowMillis)
+                    .setLimit(limit);
         }
 
         public static DueExtents fromMessage(QueryMessages.DueExtents m) {
-            return new DueExtents(m.getNowMillis(), m.getLimit());
+            return new DueExtents(m.getFromMillis(), m.getNowMillis(), m.getLimit());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.coffer.common.metadata.wire;
 
 import io.coffer.common.id.BucketId;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
@@ -93,6 +94,15 @@ import io.coffer.common.metadata.rewrite.ListRevisits;
 import io.coffer.common.metadata.rewrite.Revisit;
 import io.coffer.common.metadata.rewrite.RevisitsReply;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
+import io.coffer.common.metadata.split.Fork;
+import io.coffer.common.metadata.split.GetSplitStatus;
+import io.coffer.common.metadata.split.LayoutCommand;
+import io.coffer.common.metadata.split.NeededExtents;
+import io.coffer.common.metadata.split.PartitionsPage;
+import io.coffer.common.metadata.split.SplitCommand;
+import io.coffer.common.metadata.split.SplitQuery;
+import io.coffer.common.metadata.split.SplitState;
+import io.coffer.common.metadata.split.SplitStatus;
 import io.coffer.common.metadata.standin.ListStandIns;
 import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.standin.StandInsReply;
@@ -214,6 +224,18 @@ public final class MetadataCodec {
             case REPLACE_RUNS -> RewriteCommand.ReplaceRuns.fromMessage(m.getReplaceRuns());
             case QUEUE_REVISIT -> RewriteCommand.QueueRevisit.fromMessage(m.getQueueRevisit());
             case FINISH_REVISIT -> new RewriteCommand.FinishRevisit(Revisit.fromMessage(m.getFinishRevisit()));
+            case BEGIN_CUT -> SplitCommand.BeginCut.fromMessage(m.getBeginCut());
+            case COUNT_CUT -> new SplitCommand.CountCut(m.getCountCut().getRows());
+            case CANCEL_CUT -> new SplitCommand.CancelCut();
+            case FORK_GROUP -> new SplitCommand.ForkGroup(Fork.fromMessage(m.getForkGroup()));
+            case END_FORK -> SplitCommand.EndFork.fromMessage(m.getEndFork());
+            case DROP_LEFTOVERS ->
+                new SplitCommand.DropLeftovers(m.getDropLeftovers().getRows());
+            case BEGIN_SPLIT ->
+                new LayoutCommand.BeginSplit(new GroupId(m.getBeginSplit().getGroup()));
+            case FINISH_SPLIT -> LayoutCommand.FinishSplit.fromMessage(m.getFinishSplit());
+            case CANCEL_SPLIT ->
+                new LayoutCommand.CancelSplit(new GroupId(m.getCancelSplit().getGroup()));
             case SET_CLASSES -> TierCommand.SetClasses.fromMessage(m.getSetClasses());
             case QUEUE_MOVES -> TierCommand.QueueMoves.fromMessage(m.getQueueMoves());
             case FINISH_MOVES -> TierCommand.FinishMoves.fromMessage(m.getFinishMoves());
@@ -308,6 +330,12 @@ public final class MetadataCodec {
             case GET_BUCKET_BY_ID -> BucketQuery.GetBucketById.fromMessage(m.getGetBucketById());
             case FIND_RUNS -> FindRuns.fromMessage(m.getFindRuns());
             case LIST_REVISITS -> ListRevisits.fromMessage(m.getListRevisits());
+            case GET_SPLIT_STATE -> new SplitQuery.GetSplitState();
+            case LIST_PARTITIONS ->
+                new SplitQuery.ListPartitions(m.getListPartitions().getStart());
+            case FIND_NEEDED -> SplitQuery.FindNeeded.fromMessage(m.getFindNeeded());
+            case GET_SPLIT_STATUS ->
+                new GetSplitStatus(new GroupId(m.getGetSplitStatus().getGroup()));
             case LIST_MOVES -> new TierQuery.ListMoves(ListRevisits.fromMessage(m.getListMoves()));
             case LIST_RESTORES -> TierQuery.ListRestores.fromMessage(m.getListRestores());
             case GET_RESTORE -> TierQuery.GetRestore.fromMessage(m.getGetRestore());
@@ -393,6 +421,11 @@ public final class MetadataCodec {
             case FOUND_RUNS -> FoundRuns.fromMessage(m.getFoundRuns());
             case REVISITS -> RevisitsReply.fromMessage(m.getRevisits());
             case RESTORES -> RestoresReply.fromMessage(m.getRestores());
+            case SPLIT_STATE -> SplitState.fromMessage(m.getSplitState());
+            case FORK -> Fork.fromMessage(m.getFork());
+            case SPLIT_STATUS -> SplitStatus.fromMessage(m.getSplitStatus());
+            case PARTITIONS_PAGE -> PartitionsPage.fromMessage(m.getPartitionsPage());
+            case NEEDED -> NeededExtents.fromMessage(m.getNeeded());
             case TIER_USAGE -> TierUsage.fromMessage(m.getTierUsage());
             case RATE_LIMITS -> RateLimitsReply.fromMessage(m.getRateLimits());
             case QUOTAS -> QuotasReply.fromMessage(m.getQuotas());

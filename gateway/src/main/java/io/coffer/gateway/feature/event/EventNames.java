@@ -50,7 +50,7 @@ final class EventNames {
                     case TAGS_SET -> "ObjectTagging:Put";
                     case TAGS_DELETED -> "ObjectTagging:Delete";
                     case ACL_SET -> "ObjectAcl:Put";
-                    case LOCK_SET -> null;
+                    case LOCK_SET, IN_OTHER_GROUP -> null;
                     case CLASS_SET -> "LifecycleTransition";
                     case RESTORE_BEGUN -> "ObjectRestore:Post";
                     case RESTORE_COMPLETED -> "ObjectRestore:Completed";

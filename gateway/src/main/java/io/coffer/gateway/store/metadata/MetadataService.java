@@ -69,6 +69,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
     /** How long a group may take to show that it has a leader. */
     private static final Duration MOMENT = Duration.ofSeconds(2);
 
+    private static final Duration SPLIT_PAUSE = Duration.ofMillis(40);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
@@ -241,7 +242,9 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
                 one.getValue().get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
             } catch (ExecutionException | TimeoutException e) {
                 LOG.debug("metadata group {} doesn't answer", one.getKey().value(), e);
-                silent.add(one.getKey());
+                if (!(e.getCause() instanceof RefusedException refused && refused.refusal() == Refusal.SPLITTING)) {
+                    silent.add(one.getKey());
+                }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
@@ -342,7 +345,10 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
                 }
 
                 // A bucket group reaches the cluster's version a moment after the system group.
-                boolean catchingUp = e.refusal() == Refusal.VERSION_TOO_LOW && !group.isSystem();
+                // One that is being split serves again after a moment too.
+                boolean catchingUp =
+                        e.refusal() == Refusal.SPLITTING || e.refusal() == Refusal.VERSION_TOO_LOW && !group.isSystem();
+                pause = e.refusal() == Refusal.SPLITTING ? SPLIT_PAUSE : pause;
                 boolean last = !catchingUp || left.minus(pause).isNegative();
                 // Callers undo their work after a refusal, so none is reported if an attempt may have been committed.
                 // A deposed leader may refuse, for its version, a command that its successor has committed.

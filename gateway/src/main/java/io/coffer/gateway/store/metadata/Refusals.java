@@ -49,7 +49,7 @@ public final class Refusals {
                                 .because(refused.detail())
                         : new RequestException(RequestError.SLOW_DOWN, "The disk with the metadata is nearly full.")
                                 .because(refused.detail());
-            case REQUEST_TOO_OLD, STALE_EPOCH, SEAL_TOO_OLD, VERSION_TOO_LOW, NO_SUCH_VOLUME ->
+            case SPLITTING, REQUEST_TOO_OLD, STALE_EPOCH, SEAL_TOO_OLD, VERSION_TOO_LOW, NO_SUCH_VOLUME ->
                 new RequestException(RequestError.SERVICE_UNAVAILABLE);
             case INVALID_BUCKET_STATE -> new RequestException(RequestError.INVALID_BUCKET_STATE);
             case INVALID_ARGUMENT -> new RequestException(RequestError.INVALID_ARGUMENT, refused.detail());

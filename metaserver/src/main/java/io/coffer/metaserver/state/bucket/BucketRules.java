@@ -239,7 +239,7 @@ public final class BucketRules {
         return Reply.DONE;
     }
 
-    static void put(Transaction tx, StoredBucket bucket) {
+    public static void put(Transaction tx, StoredBucket bucket) {
         tx.put(BucketRows.BUCKETS, BucketRows.bucketByName(bucket.foldedName()), bucket);
         noteChange(tx, bucket.bucket());
     }
@@ -248,7 +248,7 @@ public final class BucketRules {
         ChangeLog.noteIfPaired(tx, Subjects.ofNamedBucket(bucket.owner(), bucket.qualifiedName()));
     }
 
-    static StoredBucket require(Reader tx, BucketId id) throws RefusedException {
+    public static StoredBucket require(Reader tx, BucketId id) throws RefusedException {
         StoredBucket stored = find(tx, id);
         if (stored == null) {
             throw new RefusedException(Refusal.NO_SUCH_BUCKET);

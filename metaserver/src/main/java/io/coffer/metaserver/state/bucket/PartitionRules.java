@@ -47,6 +47,8 @@ public final class PartitionRules {
                 throw new RefusedException(Refusal.INVALID_ARGUMENT, "the partition is planned for another group");
             }
             tx.put(BucketRows.PARTITIONS, row, new StoredPartition(c.bucket(), c.partition(), false, 0, c.settings()));
+        } else if (stored.gone()) {
+            throw new RefusedException(Refusal.WRONG_PARTITION);
         } else if (stored.closed()) {
             throw new RefusedException(Refusal.NO_SUCH_BUCKET);
         } else if (!stored.bucket().equals(c.bucket()) || !stored.partition().equals(c.partition())) {
@@ -60,10 +62,7 @@ public final class PartitionRules {
     /** A closed partition takes them as well: it may be reopened. */
     static Reply applySettings(Transaction tx, ApplySettings c) throws RefusedException {
         byte[] row = Keys.partition(c.partition());
-        StoredPartition stored = tx.get(BucketRows.PARTITIONS, row);
-        if (stored == null || !stored.bucket().equals(c.bucket())) {
-            throw new RefusedException(Refusal.WRONG_PARTITION);
-        }
+        StoredPartition stored = Partitions.find(tx, new PartitionRef(c.bucket(), c.partition(), 0));
         takeSettings(tx, row, stored, c.settings());
         return Reply.DONE;
     }
@@ -97,6 +96,9 @@ public final class PartitionRules {
         if (!stored.bucket().equals(c.bucket())) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "the partition is another bucket's");
         }
+        if (stored.gone()) {
+            throw new RefusedException(Refusal.WRONG_PARTITION);
+        }
         Usage usage = tx.get(BucketRows.COUNTERS, row);
         if (usage != null && usage.versions() + usage.deleteMarkers() > 0) {
             throw new RefusedException(Refusal.BUCKET_NOT_EMPTY);
@@ -116,6 +118,9 @@ public final class PartitionRules {
             ReclaimQueue.add(
                     tx, new ReleaseTask.PartitionUploads(stored.partition().id()), stamp.nowMillis());
         }
+        if (StoredCut.of(tx, stored.partition().id()) != null) {
+            StoredCut.delete(tx);
+        }
         tx.put(BucketRows.PARTITIONS, row, stored.closedAt(stamp.tick()));
         if (stored.logged()) {
             BucketLog.setClosed(tx, stamp, stored.bucket(), true);
@@ -124,10 +129,7 @@ public final class PartitionRules {
 
     static Reply reopen(Transaction tx, Stamp stamp, ReopenPartition c) throws RefusedException {
         byte[] row = Keys.partition(c.partition());
-        StoredPartition stored = tx.get(BucketRows.PARTITIONS, row);
-        if (stored == null || !stored.bucket().equals(c.bucket())) {
-            throw new RefusedException(Refusal.WRONG_PARTITION);
-        }
+        StoredPartition stored = Partitions.find(tx, new PartitionRef(c.bucket(), c.partition(), 0));
         tx.put(BucketRows.PARTITIONS, row, stored.reopened(c.endedPurge()));
         if (stored.logged()) {
             BucketLog.setClosed(tx, stamp, stored.bucket(), false);

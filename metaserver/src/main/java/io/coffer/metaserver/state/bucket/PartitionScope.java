@@ -1,6 +1,7 @@
 package io.coffer.metaserver.state.bucket;
 
 import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.KeyOrder;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Origin;
@@ -96,7 +97,16 @@ public final class PartitionScope {
         return Usage.of(tx, partition.partition().id());
     }
 
-    public void count(UnaryOperator<Usage> change) {
+    /** Changes the counters for the versions or uploads of a key. */
+    public void count(String key, UnaryOperator<Usage> change) {
+        count(change);
+        StoredCut cut = StoredCut.of(tx, partition.partition().id());
+        if (cut != null && KeyOrder.compare(key, cut.cut().countedUntil()) < 0) {
+            new StoredCut(cut.cut(), change.apply(cut.counted())).store(tx);
+        }
+    }
+
+    void count(UnaryOperator<Usage> change) {
         Usage before = usage();
         Usage after = change.apply(before);
         tx.put(BucketRows.COUNTERS, Keys.partition(partition.partition().id()), after);

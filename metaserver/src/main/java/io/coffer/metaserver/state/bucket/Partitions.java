@@ -22,13 +22,14 @@ public final class Partitions {
         if (stored.partition().epoch() != ref.epoch()) {
             throw new RefusedException(Refusal.WRONG_PARTITION);
         }
+        reader.noteRequest(ref.partition());
         return stored;
     }
 
     /** The same, but the partition may have been closed or changed. */
     public static StoredPartition find(Reader reader, PartitionRef ref) throws RefusedException {
         StoredPartition stored = reader.partition(BucketRows.PARTITIONS, ref.partition());
-        if (stored == null || !stored.bucket().equals(ref.bucket())) {
+        if (stored == null || stored.gone() || !stored.bucket().equals(ref.bucket())) {
             throw new RefusedException(Refusal.WRONG_PARTITION);
         }
         return stored;

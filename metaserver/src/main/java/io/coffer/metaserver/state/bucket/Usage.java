@@ -60,6 +60,22 @@ public record Usage(
         return new Usage(objects, versions, deleteMarkers, uploads + count, versionBytes, uploadBytes + bytes);
     }
 
+    /** Its versions, delete markers and uploads. */
+    public long rows() {
+        return versions + deleteMarkers + uploads;
+    }
+
+    /** Adds other counters or takes them away: {@code count} is 1 or -1. */
+    public Usage plus(Usage other, int count) {
+        return new Usage(
+                objects + count * other.objects,
+                versions + count * other.versions,
+                deleteMarkers + count * other.deleteMarkers,
+                uploads + count * other.uploads,
+                versionBytes + count * other.versionBytes,
+                uploadBytes + count * other.uploadBytes);
+    }
+
     public Usage withoutUploads() {
         return new Usage(objects, versions, deleteMarkers, 0, versionBytes, 0);
     }

@@ -1,6 +1,8 @@
 package io.coffer.metaserver.state.change;
 
 import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.KeyOrder;
+import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.change.ChangeCursor;
 import io.coffer.common.metadata.change.ChangeTotals;
 import io.coffer.common.metadata.change.ObjectChange;
@@ -28,6 +30,9 @@ import java.util.function.Supplier;
 public final class BucketLog {
     /** How often a log with watches, or that of a closed partition, is trimmed. */
     private static final Duration TRIM_PERIOD = Duration.ofSeconds(30);
+
+    /** Longer than a turn of a consumer goes on without a look at its log. */
+    private static final Duration HAND_OVER = Duration.ofSeconds(6);
 
     /** The bytes that an entry is charged beside its message. */
     private static final int ENTRY_OVERHEAD = 40;
@@ -102,6 +107,36 @@ public final class BucketLog {
         BucketLog log = new BucketLog(tx, bucket);
         log.row.setClosed(closed);
         log.save(tx, stamp, false);
+    }
+
+    /** Limits a log to the keys of the partition that a cut has left in this group. */
+    public static void narrow(Transaction tx, Stamp stamp, BucketId bucket, Partition partition) {
+        BucketLog log = new BucketLog(tx, bucket);
+        log.row.setStartKey(partition.startKey()).setEndKey(partition.endKey());
+        log.save(tx, stamp, false);
+    }
+
+    /** Keeps all gateways from the cursors that a forked group has inherited, until the turns in the parent have noticed the fork. */
+    public static void inherit(Transaction tx, Stamp stamp, BucketId bucket) {
+        BucketLog log = new BucketLog(tx, bucket);
+        log.cursors.replaceAll((_, cursor) -> cursor.watch()
+                ? cursor
+                : cursor.blockedUntil(Math.min(cursor.leaseMillis(), stamp.nowMillis() + HAND_OVER.toMillis())));
+        log.save(tx, stamp, false);
+    }
+
+    /** Removes the consumers of a bucket that another group serves. Its entries are trimmed later. */
+    public static void end(Transaction tx, Stamp stamp, BucketId bucket) {
+        BucketLog log = new BucketLog(tx, bucket);
+        log.subscribe(tx, Long.MAX_VALUE, List.of());
+        log.cursors.clear();
+        log.save(tx, stamp, false);
+    }
+
+    /** An entry as the consumers of this group see it. */
+    ObjectChange change(long number) {
+        ObjectChange change = ObjectChange.fromMessage(entry(number).getChange());
+        return KeyOrder.isWithin(change.key(), row.getStartKey(), row.getEndKey()) ? change : change.inOtherGroup();
     }
 
     static ChangeTotals totals(Reader rows) {

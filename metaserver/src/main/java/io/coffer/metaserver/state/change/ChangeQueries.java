@@ -51,7 +51,7 @@ public final class ChangeQueries {
         BucketLog.Defined defined = log.definitionAfter(q.consumer(), after);
         List<ObjectChange> changes = new ArrayList<>();
         for (long number = after + 1; number <= defined.last() && changes.size() < ENTRIES_PER_PAGE; number++) {
-            changes.add(ObjectChange.fromMessage(log.entry(number).getChange()));
+            changes.add(log.change(number));
         }
         return new ChangesPage(defined.definition(), after + 1, changes);
     }

@@ -15,6 +15,10 @@ public record Allocators(long lastBucket, long lastPartition, long lastVolume, l
         return new Allocators(lastBucket + 1, lastPartition + 1, lastVolume, clusterRevision);
     }
 
+    public Allocators nextPartition() {
+        return new Allocators(lastBucket, lastPartition + 1, lastVolume, clusterRevision);
+    }
+
     public Allocators nextVolume() {
         return new Allocators(lastBucket, lastPartition, lastVolume + 1, clusterRevision);
     }

@@ -295,7 +295,7 @@ public final class NodeRules {
         return node;
     }
 
-    private static void put(Transaction tx, MetadataGroup group) {
+    public static void put(Transaction tx, MetadataGroup group) {
         MapRows.put(tx, ClusterRows.GROUPS, ClusterRows.group(group.id()), group);
     }
 

@@ -125,9 +125,12 @@ public final class ReclaimQueue {
     }
 
     /** The extents that are due at a time of the queue's clock, oldest first. */
-    public static List<ExtentSlice> extents(Reader reader, long nowMillis, int limit) {
+    public static List<ExtentSlice> extents(Reader reader, long fromMillis, long nowMillis, int limit) {
         List<ExtentSlice> due = new ArrayList<>();
         try (Rows<ExtentSlice> rows = extents(reader, nowMillis)) {
+            if (fromMillis > head(reader, ReclaimRows.EXTENTS_HEAD)) {
+                rows.seek(ReclaimRows.extentsDueFrom(fromMillis));
+            }
             for (; rows.valid() && due.size() < limit; rows.next()) {
                 due.add(rows.value());
             }

@@ -106,7 +106,8 @@ public final class ContentRules {
         for (ExtentSlice slice : slices) {
             requireYoung(scope.stamp(), slice.extent());
             VolumeFences.admit(scope.tx(), slice.volume());
-            if (!slice.owner().equals(self)) {
+            // A write that began before a fork names an ancestor.
+            if (!slice.owner().equals(self) && !self.isForked()) {
                 throw new RefusedException(Refusal.INVALID_ARGUMENT, "a new extent belongs to another group");
             }
             byte[] row = ContentRows.extent(slice.extent());
@@ -258,6 +259,15 @@ public final class ContentRules {
         }
         tx.put(ContentRows.RETIRED, Keys.number(id), retired);
         ReclaimQueue.add(tx, new ReleaseTask.RetiredContent(id), dueMillis);
+    }
+
+    /** Gives up the content of a version that another group serves. Running downloads continue there, so it needs no grace. */
+    public void discard(Transaction tx, Stamp stamp, Content content) {
+        if (content instanceof Content.Runs runs) {
+            release(tx, runs, stamp.nowMillis());
+        } else {
+            retire(tx, stamp.tick(), new Retired(null, "", content), stamp.nowMillis());
+        }
     }
 
     private static void deleteInline(Transaction tx, Content content) {

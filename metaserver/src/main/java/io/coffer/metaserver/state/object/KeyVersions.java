@@ -116,7 +116,7 @@ public final class KeyVersions {
         } else {
             putOther(version);
             Revisits.noteVersion(scope, key, version.attributes());
-            scope.count(usage -> usage.plusVersion(version.deleteMarker(), version.size(), 1));
+            scope.count(key, usage -> usage.plusVersion(version.deleteMarker(), version.size(), 1));
             log(kind, version);
         }
         if (!version.id().foreign().isEmpty()) {
@@ -148,13 +148,13 @@ public final class KeyVersions {
         if (version.deleteMarker()) {
             putOther(version);
             tx.put(ObjectRows.MARKERS, reader.objectRow(), version.sequence());
-            scope.count(usage -> usage.plusVersion(version.deleteMarker(), version.size(), 1));
+            scope.count(key, usage -> usage.plusVersion(version.deleteMarker(), version.size(), 1));
         } else {
             if (hidden) {
                 tx.delete(ObjectRows.MARKERS, reader.objectRow());
             }
             tx.put(ObjectRows.OBJECTS, reader.objectRow(), version);
-            scope.count(usage -> usage.plusObject(version.size(), 1));
+            scope.count(key, usage -> usage.plusObject(version.size(), 1));
         }
         log(kind, version);
     }
@@ -224,7 +224,7 @@ public final class KeyVersions {
 
     private void removeCurrent(StoredVersion current) {
         tx.delete(ObjectRows.OBJECTS, reader.objectRow());
-        scope.count(usage -> usage.plusObject(current.size(), -1));
+        scope.count(key, usage -> usage.plusObject(current.size(), -1));
         retire(current);
     }
 
@@ -238,7 +238,7 @@ public final class KeyVersions {
 
     private void removeOther(StoredVersion version) {
         deleteOther(version);
-        scope.count(usage -> usage.plusVersion(version.deleteMarker(), version.size(), -1));
+        scope.count(key, usage -> usage.plusVersion(version.deleteMarker(), version.size(), -1));
         retire(version);
     }
 
@@ -265,14 +265,14 @@ public final class KeyVersions {
         SealFences.moved(tx, newest.content());
         Revisits.noteMove(scope, key, key);
         tx.put(ObjectRows.OBJECTS, reader.objectRow(), newest);
-        scope.count(usage -> usage.plusCurrent(1));
+        scope.count(key, usage -> usage.plusCurrent(1));
     }
 
     private void moveToOthers(StoredVersion current) {
         tx.delete(ObjectRows.OBJECTS, reader.objectRow());
         SealFences.moved(tx, current.content());
         putOther(current);
-        scope.count(usage -> usage.plusCurrent(-1));
+        scope.count(key, usage -> usage.plusCurrent(-1));
     }
 
     private void putOther(StoredVersion version) {

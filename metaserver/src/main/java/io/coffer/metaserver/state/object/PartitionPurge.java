@@ -4,14 +4,15 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.object.ObjectCommand.PurgePartition;
 import io.coffer.common.metadata.object.PurgedReply;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
-import io.coffer.metaserver.state.bucket.BucketRows;
 import io.coffer.metaserver.state.bucket.PartitionRules;
 import io.coffer.metaserver.state.bucket.PartitionScope;
+import io.coffer.metaserver.state.bucket.Partitions;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Rows;
@@ -32,10 +33,7 @@ final class PartitionPurge {
     private PartitionPurge() {}
 
     static Reply purge(Transaction tx, Stamp stamp, PurgePartition c) throws RefusedException {
-        StoredPartition stored = tx.get(BucketRows.PARTITIONS, Keys.partition(c.partition()));
-        if (stored == null || !stored.bucket().equals(c.bucket())) {
-            throw new RefusedException(Refusal.WRONG_PARTITION);
-        }
+        StoredPartition stored = Partitions.find(tx, new PartitionRef(c.bucket(), c.partition(), 0));
         if (c.purge() != 0 && c.purge() <= stored.endedPurge()) {
             throw new RefusedException(Refusal.PRECONDITION_FAILED, "this purge has ended");
         }

@@ -74,7 +74,7 @@ public final class ReplicaRules {
             case ReplicaCommand.NoteReceipts c -> note(PartitionScope.enter(tx, stamp, c.partition()), c);
             case ReplicaCommand.DropAbsent c -> drop(PartitionScope.enter(tx, stamp, c.partition(), c.key()), c);
             case ReplicaCommand.ForgetSeen(BucketId bucket) -> {
-                return forget(tx, bucket);
+                return new CountReply(forgetSeen(tx, bucket));
             }
         }
         return Reply.DONE;
@@ -271,7 +271,8 @@ public final class ReplicaRules {
         return new KeyVersions(scope, key, ObjectChange.Cause.BY_PURGE);
     }
 
-    private static Reply forget(Transaction tx, BucketId bucket) {
+    /** Deletes a batch of the entries that a bucket has seen of an adopted store, and returns their number. */
+    public static int forgetSeen(Transaction tx, BucketId bucket) {
         List<byte[]> found = new ArrayList<>();
         try (Rows<Long> rows = tx.scanPrefix(SEEN, seen(bucket, new byte[0]))) {
             for (; rows.valid() && found.size() < MAX_BATCH; rows.next()) {
@@ -279,7 +280,7 @@ public final class ReplicaRules {
             }
         }
         found.forEach(row -> tx.delete(SEEN, row));
-        return new CountReply(found.size());
+        return found.size();
     }
 
     public static Reply answer(Reader reader, FindSeen q) throws RefusedException {

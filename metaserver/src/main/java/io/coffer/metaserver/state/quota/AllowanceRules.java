@@ -10,6 +10,7 @@ import io.coffer.common.metadata.quota.GetAllowances;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.SetAllowance;
 import io.coffer.common.metadata.quota.Shortfall;
+import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Transaction;
 import java.util.List;
@@ -55,6 +56,12 @@ public final class AllowanceRules {
             }
             put(tx, quota, new Allowance(before.used(), before.room().minus(growth), before.received()));
         }
+    }
+
+    /** Forgets all use and room. */
+    public static void clear(Transaction tx) {
+        tx.keys(QuotaRows.ALLOWANCES, Keys.letter(QuotaRows.LETTER))
+                .forEach(row -> tx.delete(QuotaRows.ALLOWANCES, row));
     }
 
     private static Allowance get(Reader reader, long quota) {

@@ -71,7 +71,7 @@ public final class ReclaimQueries {
 
     static Reply due(Reader reader, DueExtents q) throws RefusedException {
         checkCount(q.limit());
-        return new ReclaimReply(ReclaimQueue.extents(reader, q.nowMillis(), q.limit()));
+        return new ReclaimReply(ReclaimQueue.extents(reader, q.fromMillis(), q.nowMillis(), q.limit()));
     }
 
     /** @param limit of the extents that are read */

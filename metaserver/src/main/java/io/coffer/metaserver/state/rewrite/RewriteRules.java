@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.rewrite;
 
+import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
@@ -105,7 +106,9 @@ public final class RewriteRules {
     }
 
     private void admit(ExtentSlice successor) throws RefusedException {
-        if (!successor.owner().equals(scope.partition().partition().group())) {
+        GroupId self = scope.partition().partition().group();
+        // A forked group has inherited successors that name an ancestor.
+        if (!successor.owner().equals(self) && (isNew || !self.isForked())) {
             throw new RefusedException(
                     Refusal.INVALID_ARGUMENT, "extent " + successor.extent() + " belongs to another group");
         }

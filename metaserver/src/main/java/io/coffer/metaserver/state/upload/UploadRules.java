@@ -73,7 +73,7 @@ public final class UploadRules {
                 0,
                 replacesObject);
         tx.put(UploadRows.UPLOADS, row, upload);
-        scope.count(usage -> usage.plusUploads(1, 0));
+        scope.count(c.key(), usage -> usage.plusUploads(1, 0));
         return Reply.DONE;
     }
 
@@ -108,7 +108,7 @@ public final class UploadRules {
             bytes -= replaced.size();
         }
         long added = bytes;
-        scope.count(usage -> usage.plusUploads(0, added));
+        scope.count(c.key(), usage -> usage.plusUploads(0, added));
         tx.put(
                 UploadRows.UPLOADS,
                 row(scope, c.key(), c.upload()),
@@ -140,7 +140,7 @@ public final class UploadRules {
         PartitionScope scope = PartitionScope.enter(tx, stamp, c.partition(), c.key());
         StoredUpload upload = require(scope, c.key(), c.upload());
         tx.delete(UploadRows.UPLOADS, row(scope, c.key(), c.upload()));
-        scope.count(usage -> usage.plusUploads(-1, -upload.bytes()));
+        scope.count(c.key(), usage -> usage.plusUploads(-1, -upload.bytes()));
         discardParts(tx, stamp, c.upload(), upload);
         return Reply.DONE;
     }

@@ -1,0 +1,38 @@
+package io.coffer.common.metadata.split;
+
+import io.coffer.common.codec.Messages;
+import io.coffer.common.id.GroupId;
+import io.coffer.proto.metadata.SplitMessages;
+import java.util.List;
+
+/**
+ * The forks that a group took part in.
+ *
+ * @param relatives its parent, if it has one, and its children, oldest first
+ * @param rowsBefore the versions and uploads of both sides at the last fork
+ */
+public record ForkHistory(List<Relative> relatives, long rowsBefore) {
+    public static final ForkHistory NONE = new ForkHistory(List.of(), 0);
+
+    /** @param newestMillis the birth of the newest extent that both groups had when they parted */
+    public record Relative(GroupId group, long newestMillis) {}
+
+    public ForkHistory {
+        relatives = List.copyOf(relatives);
+    }
+
+    public SplitMessages.ForkHistory toMessage() {
+        SplitMessages.ForkHistory.Builder m =
+                SplitMessages.ForkHistory.newBuilder().setRowsBefore(rowsBefore);
+        relatives.forEach(relative ->
+                m.addRelativesBuilder().setGroup(relative.group().value()).setNewestMillis(relative.newestMillis()));
+        return m.build();
+    }
+
+    public static ForkHistory fromMessage(SplitMessages.ForkHistory m) {
+        return new ForkHistory(
+                Messages.map(
+                        m.getRelativesList(), one -> new Relative(new GroupId(one.getGroup()), one.getNewestMillis())),
+                m.getRowsBefore());
+    }
+}

@@ -1,0 +1,52 @@
+package io.coffer.common.metadata.split;
+
+import io.coffer.common.codec.Messages;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.proto.metadata.ReplyMessages;
+import io.coffer.proto.metadata.SplitMessages;
+import java.util.List;
+
+/**
+ * Partitions of one group, in the order of their ids.
+ *
+ * @param next the start of the next page; 0 after the last
+ */
+public record PartitionsPage(List<Load> partitions, long next) implements Reply {
+    /**
+     * @param rows its versions, delete markers and uploads
+     * @param bytes of their content
+     * @param requestsPerSecond the average between the last two of these queries that were some seconds apart
+     */
+    public record Load(BucketId bucket, Partition partition, long rows, long bytes, long requestsPerSecond) {}
+
+    public PartitionsPage {
+        partitions = List.copyOf(partitions);
+    }
+
+    @Override
+    public void writeTo(ReplyMessages.Reply.Builder envelope) {
+        SplitMessages.PartitionsPage.Builder m =
+                envelope.getPartitionsPageBuilder().setNext(next);
+        partitions.forEach(load -> m.addPartitionsBuilder()
+                .setBucket(load.bucket().value())
+                .setPartition(load.partition().toMessage())
+                .setRows(load.rows())
+                .setBytes(load.bytes())
+                .setRequestsPerSecond(load.requestsPerSecond()));
+    }
+
+    public static PartitionsPage fromMessage(SplitMessages.PartitionsPage m) {
+        return new PartitionsPage(
+                Messages.map(
+                        m.getPartitionsList(),
+                        one -> new Load(
+                                new BucketId(one.getBucket()),
+                                Partition.fromMessage(one.getPartition()),
+                                one.getRows(),
+                                one.getBytes(),
+                                one.getRequestsPerSecond())),
+                m.getNext());
+    }
+}

@@ -1,0 +1,70 @@
+package io.coffer.common.metadata.split;
+
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.BucketGroupCommand;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.proto.metadata.CommandMessages;
+import io.coffer.proto.metadata.SplitMessages;
+
+/** The steps of a split in the group that is divided. All may be repeated. See {@code docs/internals/decisions/0054-splitting-groups.md}. */
+public sealed interface SplitCommand extends BucketGroupCommand<SplitState> {
+    /**
+     * Orders a cut. The refusal is ENTITY_IN_USE while the group prepares another one.
+     *
+     * @param key the first key of the upper half; empty for the middle
+     */
+    record BeginCut(PartitionRef partition, String key) implements SplitCommand {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getBeginCutBuilder().setPartition(partition.toMessage()).setKey(key);
+        }
+
+        public static BeginCut fromMessage(SplitMessages.BeginCut m) {
+            return new BeginCut(PartitionRef.fromMessage(m.getPartition()), m.getKey());
+        }
+    }
+
+    /** Counts about so many rows, but always whole keys. A partition with fewer than two keys has no middle, which ends the cut. */
+    record CountCut(int rows) implements SplitCommand {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getCountCutBuilder().setRows(rows);
+        }
+    }
+
+    /** Gives up the cut that is being prepared. */
+    record CancelCut() implements SplitCommand {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getCancelCutBuilder();
+        }
+    }
+
+    /** Pauses the group, whose members copy their state for the child. The reply leaves out the buckets whose partitions are not open. */
+    record ForkGroup(Fork fork) implements SplitCommand {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.setForkGroup(fork.toMessage());
+        }
+    }
+
+    /** Ends the pause. If the system group has finished the split, the group gives up the partitions of the child. */
+    record EndFork(GroupId child, boolean finished) implements SplitCommand {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getEndForkBuilder().setChild(child.value()).setFinished(finished);
+        }
+
+        public static EndFork fromMessage(SplitMessages.EndFork m) {
+            return new EndFork(new GroupId(m.getChild()), m.getFinished());
+        }
+    }
+
+    /** Deletes about so many rows of keys that belong to other groups. */
+    record DropLeftovers(int rows) implements SplitCommand {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getDropLeftoversBuilder().setRows(rows);
+        }
+    }
+}

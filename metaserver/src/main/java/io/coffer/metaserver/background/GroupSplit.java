@@ -1,0 +1,303 @@
+package io.coffer.metaserver.background;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.MetadataGroup;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.reclaim.ReclaimCommand;
+import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.common.metadata.split.Cut;
+import io.coffer.common.metadata.split.Fork;
+import io.coffer.common.metadata.split.ForkHistory;
+import io.coffer.common.metadata.split.GetSplitStatus;
+import io.coffer.common.metadata.split.LayoutCommand;
+import io.coffer.common.metadata.split.PartitionsPage;
+import io.coffer.common.metadata.split.SplitCommand;
+import io.coffer.common.metadata.split.SplitQuery;
+import io.coffer.common.metadata.split.SplitState;
+import io.coffer.common.metadata.split.SplitStatus;
+import io.coffer.common.time.Ticker;
+import io.coffer.metaserver.consensus.GroupSpec;
+import io.coffer.metaserver.consensus.MemberStatus;
+import io.coffer.metaserver.state.StateLimits;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Splits one bucket group on its leader: counts a cut, pauses the group, opens the child on its members, has the system group decide, and drops the
+ * other side's keys. Every step follows from the group's rows, so the next leader continues or undoes it. Used by one thread.
+ */
+final class GroupSplit {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupSplit.class);
+
+    /** A split is undone if its child has no leader after this time. */
+    static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    /** The wait after a split that was undone or found nothing to divide. */
+    static final Duration AFTER_FAILURE = Duration.ofSeconds(30);
+
+    private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(50);
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
+    private static final Duration LOOK_PAUSE_PER_PARTITION = Duration.ofMillis(3);
+    private static final int COUNTED_PER_STEP = 1000;
+    private static final int DROPPED_PER_STEP = 250;
+
+    private final Parts parts;
+    private final Calls calls;
+    private final GroupId group;
+    private long lookNanos;
+    private long forkNanos;
+    private OptionalLong busySinceNanos = OptionalLong.empty();
+
+    /** The child of the pause that this leader has seen last, and the time at which it first did. */
+    private @Nullable GroupId pausedFor;
+
+    private long pausedNanos;
+
+    /**
+     * @param here this server
+     * @param threads open the members of a child side by side
+     */
+    record Parts(
+            Calls calls,
+            GroupHost here,
+            GroupHost.All hosts,
+            Executor threads,
+            Ticker ticker,
+            SplitLimits limits,
+            SplitCounts counts) {}
+
+    GroupSplit(Parts parts, GroupId group) {
+        this.parts = parts;
+        this.calls = parts.calls();
+        this.group = group;
+        lookNanos = now();
+        forkNanos = lookNanos;
+    }
+
+    /** Returns whether more work follows at once. */
+    boolean step() throws MetadataUnavailableException, RefusedException, InterruptedException {
+        SplitState state = calls.ask(group, new SplitQuery.GetSplitState());
+        if (state.fork() != null) {
+            settle(state.fork());
+            return true;
+        }
+        Cut cut = state.cut();
+        if (cut != null && !cut.isCounted()) {
+            if (calls.tell(group, new SplitCommand.CountCut(COUNTED_PER_STEP)).cut() == null) {
+                lookNanos = now() + AFTER_FAILURE.toNanos();
+            }
+            return true;
+        }
+        if (cut != null && now() - forkNanos >= 0) {
+            forkAt(cut);
+        }
+        if (state.leftovers()) {
+            drop();
+            return true;
+        }
+        return cut == null && now() - lookNanos >= 0 && look(state.history());
+    }
+
+    private boolean look(ForkHistory history)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        List<PartitionsPage.Load> partitions = new ArrayList<>();
+        long start = 0;
+        do {
+            PartitionsPage page = calls.ask(group, new SplitQuery.ListPartitions(start));
+            partitions.addAll(page.partitions());
+            start = page.next();
+        } while (start != 0);
+        lookNanos = now()
+                + BETWEEN_LOOKS
+                        .plus(LOOK_PAUSE_PER_PARTITION.multipliedBy(partitions.size()))
+                        .toNanos();
+        SplitPlan plan = new SplitPlan(parts.limits(), partitions);
+        busySinceNanos = plan.isBusy() ? OptionalLong.of(busySinceNanos.orElse(now())) : OptionalLong.empty();
+        Optional<SplitPlan.Choice> choice = plan.isLarge(status().bytes(), history) ? plan.bySize() : Optional.empty();
+        if (choice.isEmpty()
+                && busySinceNanos.isPresent()
+                && now() - busySinceNanos.getAsLong()
+                        >= parts.limits().busyFor().toNanos()
+                && SplitPlan.hasRoomForLoad(calls.map())) {
+            choice = plan.byLoad();
+        }
+        if (choice.orElse(null) instanceof SplitPlan.Halve(PartitionsPage.Load load) && mayCut(load.bucket())) {
+            calls.tell(
+                    group,
+                    new SplitCommand.BeginCut(
+                            new PartitionRef(
+                                    load.bucket(),
+                                    load.partition().id(),
+                                    load.partition().epoch()),
+                            ""));
+            return true;
+        }
+        return choice.orElse(null) instanceof SplitPlan.Move(List<BucketId> buckets)
+                && now() - forkNanos >= 0
+                && fork(ids -> ids.moving(buckets));
+    }
+
+    private boolean mayCut(BucketId bucket)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        return !calls.ask(GroupId.SYSTEM, new BucketQuery.GetBucketById(bucket))
+                .bucket()
+                .isKeptWhole();
+    }
+
+    private void forkAt(Cut cut) throws MetadataUnavailableException, RefusedException, InterruptedException {
+        if (mayCut(cut.bucket())) {
+            fork(ids -> ids.cutting(cut.bucket(), cut.key()));
+        } else {
+            calls.tell(group, new SplitCommand.CancelCut());
+        }
+    }
+
+    /** A member that is away would need a whole copy of the child later, but the group must not outgrow its disks meanwhile. */
+    private boolean fork(UnaryOperator<Fork> division)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        MetadataGroup planned = calls.map().groups().get(group);
+        MemberStatus status = status();
+        if (planned == null
+                || planned.move() != null
+                || !status.stable()
+                || !Set.copyOf(status.nodes()).equals(Set.copyOf(planned.members()))) {
+            return false;
+        }
+        forkNanos = now() + AFTER_FAILURE.toNanos();
+        Fork fork = division.apply(calls.tell(GroupId.SYSTEM, new LayoutCommand.BeginSplit(group)));
+        long began = now();
+        Fork pending = calls.tell(group, new SplitCommand.ForkGroup(fork)).fork();
+        if (pending != null) {
+            pausedFor = pending.child();
+            pausedNanos = began;
+            settle(pending);
+        }
+        return true;
+    }
+
+    private void settle(Fork fork) throws MetadataUnavailableException, RefusedException, InterruptedException {
+        if (!fork.child().equals(pausedFor)) {
+            pausedFor = fork.child();
+            pausedNanos = now();
+        }
+        SplitStatus outcome = calls.ask(GroupId.SYSTEM, new GetSplitStatus(fork.child()));
+        while (outcome == SplitStatus.OPEN) {
+            outcome = decide(fork);
+        }
+        calls.tell(group, new SplitCommand.EndFork(fork.child(), outcome == SplitStatus.FINISHED));
+        busySinceNanos = OptionalLong.empty();
+        if (outcome == SplitStatus.FINISHED) {
+            forkNanos = now();
+            lookNanos = now();
+            parts.counts().finished(Duration.ofNanos(now() - pausedNanos));
+            LOG.info(
+                    "metadata group {} has forked group {} in {} ms",
+                    group.value(),
+                    fork.child().value(),
+                    TimeUnit.NANOSECONDS.toMillis(now() - pausedNanos));
+        } else {
+            forkNanos = now() + AFTER_FAILURE.toNanos();
+            parts.counts().undone();
+        }
+    }
+
+    private SplitStatus decide(Fork fork) throws MetadataUnavailableException, RefusedException, InterruptedException {
+        MemberStatus status = status();
+        try {
+            openChild(new GroupSpec(fork.child(), status.members()), status);
+        } catch (MetadataUnavailableException e) {
+            if (now() - pausedNanos < PATIENCE.toNanos()) {
+                Thread.sleep(BETWEEN_ATTEMPTS);
+                return SplitStatus.OPEN;
+            }
+            LOG.warn("the split of metadata group {} is undone: {}", group.value(), e.getMessage());
+            return calls.tell(GroupId.SYSTEM, new LayoutCommand.CancelSplit(fork.child()));
+        }
+        List<NodeId> leaderFirst = status.nodes().stream()
+                .sorted(Comparator.comparing(node -> !status.leader().equals(Optional.of(node))))
+                .toList();
+        return calls.tell(GroupId.SYSTEM, new LayoutCommand.FinishSplit(fork, leaderFirst));
+    }
+
+    /** Returns once the child has a leader, which proves that a majority of its members has its state. */
+    private void openChild(GroupSpec child, MemberStatus parent)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        ClusterMap map = calls.map();
+        List<Node> current = parent.nodes().stream()
+                .filter(node -> !parent.lagging().contains(node))
+                .map(map.nodes()::get)
+                .filter(Objects::nonNull)
+                .toList();
+        List<GroupHost> opened = new CopyOnWriteArrayList<>();
+        SideBySide.run(parts.threads(), current, node -> {
+            GroupHost host = parts.hosts().of(node);
+            try {
+                host.openFork(group, child, false);
+                opened.add(host);
+            } catch (MetadataUnavailableException e) {
+                LOG.info(
+                        "metaserver {} has not opened metadata group {}: {}",
+                        node.label(),
+                        child.group().value(),
+                        e.getMessage());
+            }
+        });
+        if (2 * opened.size() <= child.peers().size()) {
+            throw new MetadataUnavailableException(
+                    "only " + opened.size() + " of " + child.peers().size() + " members have opened the new group",
+                    null);
+        }
+        (opened.contains(parts.here()) ? parts.here() : opened.getFirst()).openFork(group, child, true);
+    }
+
+    /** Forgets the extents that the other side references at once, because a backup would keep them in the queue for days. */
+    private void drop() throws MetadataUnavailableException, RefusedException, InterruptedException {
+        long from = calls.ask(group, ReclaimQuery.MeasureQueue.CLOCK).nowMillis();
+        calls.tell(group, new SplitCommand.DropLeftovers(DROPPED_PER_STEP));
+        calls.tell(group, new ReclaimCommand.ReleaseParts(Limits.RELEASED_PER_STEP));
+        List<ExtentId> queued = calls
+                .ask(group, new ReclaimQuery.DueExtents(from, Long.MAX_VALUE, StateLimits.MAX_EXTENTS))
+                .extents()
+                .stream()
+                .map(ExtentSlice::extent)
+                .toList();
+        Set<ExtentId> shared = SharedExtents.neededElsewhere(calls, group, queued, SharedExtents.NOTHING_KEPT);
+        if (!shared.isEmpty()) {
+            calls.tell(group, new ReclaimCommand.ForgetExtents(List.copyOf(shared)));
+        }
+    }
+
+    private MemberStatus status() throws MetadataUnavailableException, InterruptedException {
+        return parts.here().status().members().stream()
+                .filter(member -> member.group().equals(group) && member.leads())
+                .findFirst()
+                .orElseThrow(() ->
+                        new MetadataUnavailableException("this server no longer leads group " + group.value(), null));
+    }
+
+    private long now() {
+        return parts.ticker().nanos();
+    }
+}

@@ -1,0 +1,94 @@
+package io.coffer.metaserver.background;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.GroupMoves;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.split.Fork;
+import io.coffer.common.metadata.split.ForkHistory;
+import io.coffer.common.metadata.split.PartitionsPage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/** Decides whether a group is split, and where: a pure function of its partitions. */
+final class SplitPlan {
+    /** More groups cannot take more load, and ascending keys would otherwise be cut for ever. */
+    private static final int BUSY_GROUPS_PER_METASERVER = 4;
+
+    /** A busy partition is cut only if it has this share of the limit of rows. */
+    private static final int SMALLEST_BUSY_PART = 10_000;
+
+    private final SplitLimits limits;
+    private final List<PartitionsPage.Load> partitions;
+
+    /** The way in which a group is divided. */
+    sealed interface Choice {}
+
+    /** Cuts a partition in the middle. */
+    record Halve(PartitionsPage.Load partition) implements Choice {}
+
+    /** Gives the partitions of some buckets to the child. */
+    record Move(List<BucketId> buckets) implements Choice {}
+
+    SplitPlan(SplitLimits limits, List<PartitionsPage.Load> partitions) {
+        this.limits = limits;
+        this.partitions = partitions;
+    }
+
+    /** Dropped rows stay on the disk until a compaction, so the size counts only once the group has grown again since its last fork. */
+    boolean isLarge(long bytes, ForkHistory history) {
+        long rows = sum(PartitionsPage.Load::rows);
+        return rows > limits.rows() || (bytes > limits.size().bytes() && 4 * rows >= 3 * history.rowsBefore());
+    }
+
+    boolean isBusy() {
+        return sum(PartitionsPage.Load::requestsPerSecond) > limits.requestsPerSecond();
+    }
+
+    static boolean hasRoomForLoad(ClusterMap map) {
+        return map.bucketGroups().size()
+                < BUSY_GROUPS_PER_METASERVER
+                        * map.nodes().values().stream()
+                                .filter(GroupMoves::takesMembers)
+                                .count();
+    }
+
+    Optional<Choice> bySize() {
+        return choose(PartitionsPage.Load::rows, 2);
+    }
+
+    Optional<Choice> byLoad() {
+        return choose(PartitionsPage.Load::requestsPerSecond, Math.max(2, limits.rows() / SMALLEST_BUSY_PART));
+    }
+
+    /** Whole partitions move if that leaves each side a quarter of the weight, because a cut makes renames and copies across it move bytes. */
+    private Optional<Choice> choose(ToLongFunction<PartitionsPage.Load> weight, long fewestRows) {
+        List<PartitionsPage.Load> heaviestFirst = partitions.stream()
+                .filter(one -> weight.applyAsLong(one) > 0)
+                .sorted(Comparator.comparingLong(weight).reversed())
+                .toList();
+        long total = sum(weight);
+        if (heaviestFirst.isEmpty()) {
+            return Optional.empty();
+        }
+        PartitionsPage.Load heaviest = heaviestFirst.getFirst();
+        if (4 * weight.applyAsLong(heaviest) > 3 * total) {
+            return heaviest.rows() < fewestRows ? Optional.empty() : Optional.of(new Halve(heaviest));
+        }
+        List<BucketId> moved = new ArrayList<>();
+        long sum = 0;
+        for (PartitionsPage.Load one : heaviestFirst) {
+            if (moved.size() < Fork.MAX_BUCKETS && (moved.isEmpty() || 2 * (sum + weight.applyAsLong(one)) <= total)) {
+                moved.add(one.bucket());
+                sum += weight.applyAsLong(one);
+            }
+        }
+        return Optional.of(new Move(moved));
+    }
+
+    private long sum(ToLongFunction<PartitionsPage.Load> weight) {
+        return partitions.stream().mapToLong(weight).sum();
+    }
+}

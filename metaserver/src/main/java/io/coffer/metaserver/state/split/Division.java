@@ -1,0 +1,103 @@
+package io.coffer.metaserver.state.split;
+
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.common.metadata.split.Fork;
+import io.coffer.common.metadata.split.ForkHistory;
+import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.bucket.BucketRows;
+import io.coffer.metaserver.state.bucket.StoredCut;
+import io.coffer.metaserver.state.bucket.StoredPartition;
+import io.coffer.metaserver.state.bucket.Usage;
+import io.coffer.metaserver.state.change.BucketLog;
+import io.coffer.metaserver.state.content.Relatives;
+import io.coffer.metaserver.state.quota.AllowanceRules;
+import io.coffer.metaserver.store.Keys;
+import io.coffer.metaserver.store.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/** Leaves one side of a fork with its partitions, counters, allowances and change logs. The rows of the other side's keys become {@link Leftovers}. */
+final class Division {
+    private final Transaction tx;
+    private final Stamp stamp;
+    private final Fork fork;
+    private final GroupId self;
+    private final boolean isChild;
+
+    Division(Transaction tx, Stamp stamp, Fork fork, GroupId self) {
+        this.tx = tx;
+        this.stamp = stamp;
+        this.fork = fork;
+        this.self = self;
+        this.isChild = self.equals(fork.child());
+    }
+
+    void run() {
+        if (isChild) {
+            // The room stays with the parent, to which the ledgers have granted it.
+            AllowanceRules.clear(tx);
+        }
+        Set<BucketId> divided = Set.copyOf(fork.buckets());
+        long rows = 0;
+        for (StoredPartition stored : tx.all(BucketRows.PARTITIONS, new byte[0])) {
+            Usage usage = Usage.of(tx, stored.partition().id());
+            rows += usage.rows();
+            if (!stored.gone() && (isChild || divided.contains(stored.bucket()))) {
+                divide(
+                        stored,
+                        usage,
+                        divided.contains(stored.bucket())
+                                ? fork.divide(stored.partition())
+                                : List.of(stored.partition()));
+            }
+        }
+        StoredCut.delete(tx);
+        List<ForkHistory.Relative> relatives =
+                new ArrayList<>(isChild ? List.of() : Relatives.read(tx).relatives());
+        relatives.add(new ForkHistory.Relative(isChild ? fork.parent() : fork.child(), Relatives.newestMillis(tx)));
+        Relatives.store(tx, new ForkHistory(relatives, rows));
+    }
+
+    private void divide(StoredPartition stored, Usage usage, List<Partition> successors) {
+        byte[] row = Keys.partition(stored.partition().id());
+        tx.put(BucketRows.PARTITIONS, row, stored.asGone());
+        tx.delete(BucketRows.COUNTERS, row);
+        if (!isChild) {
+            AllowanceRules.count(tx, stored.settings().quotas(), Quantity.ZERO.minus(usage.quantity()));
+        }
+        boolean whole = successors.size() == 1;
+        for (Partition successor : successors) {
+            if (successor.group().equals(self)) {
+                keep(stored.continuedAs(successor), whole ? usage : half(usage));
+            } else {
+                Leftovers.add(tx, stored.bucket(), successor, whole);
+                if (whole && stored.logged()) {
+                    BucketLog.end(tx, stamp, stored.bucket());
+                }
+            }
+        }
+    }
+
+    private Usage half(Usage whole) {
+        Usage lower = Objects.requireNonNull(StoredCut.read(tx)).counted();
+        return isChild ? whole.plus(lower, -1) : lower;
+    }
+
+    private void keep(StoredPartition kept, Usage usage) {
+        byte[] row = Keys.partition(kept.partition().id());
+        tx.put(BucketRows.PARTITIONS, row, kept);
+        tx.put(BucketRows.COUNTERS, row, usage);
+        AllowanceRules.count(tx, kept.settings().quotas(), usage.quantity());
+        if (kept.logged()) {
+            BucketLog.narrow(tx, stamp, kept.bucket(), kept.partition());
+            if (isChild) {
+                BucketLog.inherit(tx, stamp, kept.bucket());
+            }
+        }
+    }
+}
