@@ -102,7 +102,7 @@ public final class AdminException extends Exception {
             case REQUEST_TOO_OLD ->
                 new AdminException(503, "ServiceUnavailable", "it took too long to arrive and wasn't done: try again");
             case VERSION_TOO_LOW -> new AdminException(409, "UpgradeUnfinished", refused.detail());
-            case WRONG_PARTITION, SOURCE_CHANGED, SEAL_TOO_OLD ->
+            case WRONG_PARTITION, SPLITTING, SOURCE_CHANGED, SEAL_TOO_OLD ->
                 new AdminException(503, "ServiceUnavailable", "it was changed meanwhile: try again");
             case BUCKET_EXISTS,
                     BUCKET_OWNED_BY_YOU,
