@@ -112,6 +112,19 @@ tests:
           - {labels: '{alertname="CofferMetadataOverloaded"}', value: 1}
           - {labels: '{alertname="CofferRequestsFailing"}', value: 1}
 
+  - name: One split is undone, and later many
+    interval: 1m
+    input_series:
+      - {series: 'coffer_metadata_splits_undone_total{job="coffer", instance="meta-1"}', values: 0x5 1x34 2+1x20}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 50m
+        exp_samples:
+          - {labels: '{alertname="CofferSplitsUndone"}', value: 1}
+
   - name: Disks are full, unopened and corrupt
     interval: 1m
     input_series:

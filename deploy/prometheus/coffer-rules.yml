@@ -92,6 +92,14 @@ groups:
           summary: 'The metadata refuse commands because of overload.'
           runbook: docs/operate/alerts.md#coffermetadataoverloaded
 
+      - alert: CofferSplitsUndone
+        expr: sum by (job) (increase(coffer_metadata_splits_undone_total[30m])) >= 3
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Splits of metadata groups are undone repeatedly.'
+          runbook: docs/operate/alerts.md#coffersplitsundone
+
       - alert: CofferBackupDataDeleted
         expr: sum by (job) (increase(coffer_backup_given_up_bytes_total[1h])) > 0
         for: 1m

@@ -3,18 +3,26 @@ import { BookMarked } from "lucide-react";
 import { Link } from "react-router";
 import { type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
-import { bytes, count } from "../language/format";
+import { bytes, count, sentence } from "../language/format";
 import { DataTable } from "../ui/DataTable";
 import { Empty } from "../ui/Empty";
 import { address } from "../ui/useParameter";
 import { Name, State } from "../ui/values";
 import { LIVE, type Node } from "./inventory";
+import { Partitions } from "./Partitions";
 import { t } from "./texts";
 
 type MetadataGroup = Schema["ListedGroup"];
 
+const SPLIT_STAGES: Record<string, string | undefined> = {
+  COUNTING: t.splitCounting,
+  WAITING: t.splitWaiting,
+  PAUSED: t.splitPaused,
+  CLEANING: t.splitCleaning,
+};
+
 export function Groups({ nodes }: { nodes: Node[] }) {
-  const query = useAdmin("get", "/v1/metaservers", {}, LIVE);
+  const query = useAdmin("get", "/v1/metaservers", { params: { query: { splits: true } } }, LIVE);
   const up = new Set(nodes.filter((node) => node.state === "UP").map((node) => node.label));
   const isCurrent = (group: MetadataGroup, member: string) => up.has(member) && !group.behind.includes(member);
   const health = (group: MetadataGroup) => {
@@ -39,6 +47,8 @@ export function Groups({ nodes }: { nodes: Node[] }) {
         </Link>
       ))}
       {group.movingTo && <Text size="sm">{`${group.movingFrom}: ${t.memberMoving(group.movingTo)}`}</Text>}
+      {SPLIT_STAGES[group.split] && <Text size="sm">{SPLIT_STAGES[group.split]}</Text>}
+      {group.splitObstacle && <Text size="sm">{sentence(group.splitObstacle)}</Text>}
       {group.draining
         .filter((member) => member !== group.movingFrom)
         .map((member) => (
@@ -59,16 +69,23 @@ export function Groups({ nodes }: { nodes: Node[] }) {
         columns={[
           {
             title: t.group,
-            width: 120,
+            width: 130,
             cell: (group) => (group.kind === "system" ? t.systemGroup : t.bucketGroup(group.groupId)),
           },
           { title: t.state, width: 210, wideOnly: true, cell: health },
           { title: t.members, cell: members },
           { title: t.groupSize, width: 100, wideOnly: true, cell: (group) => bytes(group.sizeBytes) },
           { title: t.groupLoad, width: 110, wideOnly: true, cell: (group) => count(group.requestsPerSecond) },
-          { title: t.preferredLeader, width: 180, wideOnly: true, cell: (group) => <Name>{group.leader}</Name> },
+          {
+            title: t.partitions,
+            width: 110,
+            wideOnly: true,
+            cell: (group) => (group.partitions === null ? "–" : count(group.partitions)),
+          },
+          { title: t.preferredLeader, width: 150, wideOnly: true, cell: (group) => <Name>{group.leader}</Name> },
         ]}
       />
+      <Partitions />
     </>
   );
 }

@@ -326,4 +326,27 @@ export const de: typeof en = {
   noMajority: "Keine Mehrheit",
   tolerates: (failures) =>
     failures ? `Verträgt ${plural(failures, "Ausfall", "Ausfälle")}` : "Verträgt keinen Ausfall",
+
+  splitCounting: "Zählt Schlüssel für eine Teilung",
+  splitWaiting: "Wartet auf die Teilung",
+  splitPaused: "Für eine Teilung angehalten",
+  splitCleaning: "Räumt nach einer Teilung auf",
+  partitions: "Partitionen",
+  partitionsOfBucket: "Partitionen eines Buckets",
+  partitionsText:
+    "Eine Partition ist ein Schlüsselbereich eines Buckets in einer Gruppe. Große und stark belastete Partitionen werden automatisch geteilt.",
+  bucket: "Bucket",
+  showPartitions: "Partitionen anzeigen",
+  fromKey: "Ab Schlüssel",
+  beforeKey: "Vor Schlüssel",
+  partitionRows: "Einträge",
+  nextCut: "Nächste Teilung",
+  split: "Teilen",
+  splitTitle: (bucket) => `${bucket} teilen`,
+  splitText:
+    "Die Schlüssel ab diesem erhalten eine neue Gruppe, die nach der Teilung in der Tabelle erscheint. Das lässt sich nicht rückgängig machen.",
+  cutKey: "Erster Schlüssel der neuen Partition",
+  keepWhole: "Ungeteilt lassen",
+  allowCuts: "Teilen erlauben",
+  keptWholeText: "Dieser Bucket bleibt ungeteilt: Seine Partitionen werden nicht weiter geteilt.",
 };

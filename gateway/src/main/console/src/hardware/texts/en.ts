@@ -313,4 +313,27 @@ export const en = {
   noMajority: "No majority",
   tolerates: (failures: number) =>
     failures ? `Tolerates ${plural(failures, "failure", "failures")}` : "Tolerates no failure",
+
+  splitCounting: "Counting keys for a split",
+  splitWaiting: "Waiting to be split",
+  splitPaused: "Paused for a split",
+  splitCleaning: "Cleaning up after a split",
+  partitions: "Partitions",
+  partitionsOfBucket: "Partitions of a bucket",
+  partitionsText:
+    "A partition is a range of a bucket's keys in one group. Large and busy partitions are cut automatically.",
+  bucket: "Bucket",
+  showPartitions: "Show partitions",
+  fromKey: "From key",
+  beforeKey: "Before key",
+  partitionRows: "Entries",
+  nextCut: "Next cut",
+  split: "Split",
+  splitTitle: (bucket: string) => `Split ${bucket}`,
+  splitText:
+    "The keys from this one on get a new group, which appears in the table once the cut has taken place. This cannot be undone.",
+  cutKey: "First key of the new partition",
+  keepWhole: "Keep whole",
+  allowCuts: "Allow cuts",
+  keptWholeText: "This bucket is kept whole, so its partitions are not cut.",
 };

@@ -97,7 +97,7 @@ public record MetaserverConfig(
      * The settings with which a cluster is founded. They have no effect afterwards.
      *
      * @param protection the scheme of buckets without a protection policy. It is read only when the cluster is founded. See docs/concepts/protection.md
-     * @param bucketGroups the number of Raft groups that share the buckets, 1 to 64. It is read only when the cluster is founded
+     * @param bucketGroups the number of Raft groups that share the buckets at first, 1 to 64. It is read only when the cluster is founded
      */
     public record Founding(String protection, int bucketGroups) {
         private static final int MAX_BUCKET_GROUPS = 64;

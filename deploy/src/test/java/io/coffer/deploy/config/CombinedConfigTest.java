@@ -7,6 +7,8 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
+import io.coffer.common.unit.DataSize;
+import io.coffer.metaserver.background.SplitLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +61,18 @@ final class CombinedConfigTest {
     }
 
     @Test
+    void theLimitsOfSplitsComeFromTheFileAndFromVariables() throws Exception {
+        CombinedConfig config = CombinedConfig.load(new ConfigSource(
+                "node.yaml",
+                "split: {rows: 50, size: 1 GiB}",
+                Map.of("COFFER_SPLIT_REQUESTS_PER_SECOND", "7", "COFFER_SPLIT_BUSY_FOR", "3s"),
+                Set.of()));
+
+        assertThat(config.metaserver().split())
+                .isEqualTo(new SplitLimits(50, DataSize.parse("1 GiB"), 7, Duration.ofSeconds(3)));
+    }
+
+    @Test
     void memorySettingsWinOverTheBudgetAndFitTogether() throws Exception {
         CombinedConfig config = load("memory: {buffers: 5 MiB, cache: 20 MiB}\ncache.memory: 0 B");
 
@@ -78,6 +92,7 @@ final class CombinedConfigTest {
                 "s3.max-request: 1|unknown key s3.max-request",
                 "repair.speed: 1|unknown key repair.speed",
                 "roles: []|at least one role",
+                "split.rows: 1|rows must be at least 2",
                 "gateway.name: a_b|gateway.name must"
             })
     void aMistakeIsNamed(String yaml, String message) {

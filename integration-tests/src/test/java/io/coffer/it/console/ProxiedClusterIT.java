@@ -49,7 +49,8 @@ class ProxiedClusterIT {
                 Store store = cluster.client();
                 Nginx nginx = new Nginx(temp.resolve("nginx"), List.of(cluster.admin(0)), "");
                 Console console = CHROMIUM.open(nginx.console())) {
-            KnownObjects objects = new KnownObjects(store, store.newBucket());
+            String bucket = store.newBucket();
+            KnownObjects objects = new KnownObjects(store, bucket);
             objects.putAroundAStripe(2);
 
             console.go("/hardware/nodes");
@@ -67,6 +68,7 @@ class ProxiedClusterIT {
             console.link("Metadata groups").click();
             assertThat(console.row("System")).containsText("metaserver-1");
             console.assertAccessible();
+            splitAndKeepWhole(console, bucket);
 
             drainADisk(console, store);
             steerRebalancing(console, store);
@@ -83,6 +85,19 @@ class ProxiedClusterIT {
             assertThat(console.row("The cluster's authority")).containsText("Valid");
             console.assertAccessible();
         }
+    }
+
+    private static void splitAndKeepWhole(Console console, String bucket) {
+        console.field("Bucket").fill(bucket);
+        console.field("Bucket").press("Enter");
+        console.button("Split").click();
+        console.field("First key of the new partition").fill("length-2");
+        console.assertAccessible();
+        console.button("Split").click();
+        assertThat(console.find(AriaRole.TABLE, "Partitions")).containsText("Buckets 100");
+        console.button("Keep whole").click();
+        assertThat(console.button("Allow cuts")).isVisible();
+        console.assertAccessible();
     }
 
     private static void drainAndUndrain(Console console, Store store) {

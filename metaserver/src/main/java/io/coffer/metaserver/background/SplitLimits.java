@@ -6,9 +6,9 @@ import java.time.Duration;
 /**
  * The limits above which a metadata group is split.
  *
- * @param rows the versions, delete markers and uploads of one group; at least 2
- * @param size the size of one group's metadata on disk, which include small objects
- * @param requestsPerSecond the load of one group. A cluster has at most four groups for each metaserver for this reason
+ * @param rows the number of versions, delete markers and uploads above which a metadata group is split; at least 2. See docs/operate/splits.md
+ * @param size the size on disk above which a metadata group is split. It includes small objects
+ * @param requestsPerSecond the load above which a metadata group is split, while the cluster has fewer than four bucket groups for each metaserver
  * @param busyFor the time for which the load must stay above its limit
  */
 public record SplitLimits(long rows, DataSize size, long requestsPerSecond, Duration busyFor) {

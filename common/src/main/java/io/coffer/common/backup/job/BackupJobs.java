@@ -36,6 +36,7 @@ import java.util.random.RandomGenerator;
  */
 public final class BackupJobs {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration SPLIT_PAUSE = Duration.ofMillis(100);
 
     private final TimedCalls<BackupException> calls;
     private final NamedValue<BackupAgenda, BackupException> agenda;
@@ -167,10 +168,21 @@ public final class BackupJobs {
         }
     }
 
+    /** Waits for a group that is paused for a split. */
     private <R extends Reply> R ask(GroupId group, Query<R> query) throws BackupException {
         try {
-            return calls.query(group, query);
-        } catch (RefusedException e) {
+            for (Duration waited = Duration.ZERO; ; waited = waited.plus(SPLIT_PAUSE)) {
+                try {
+                    return calls.query(group, query);
+                } catch (RefusedException e) {
+                    if (e.refusal() != Refusal.SPLITTING || waited.compareTo(TIMEOUT) >= 0) {
+                        throw failure(e);
+                    }
+                }
+                Thread.sleep(SPLIT_PAUSE);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
             throw failure(e);
         }
     }

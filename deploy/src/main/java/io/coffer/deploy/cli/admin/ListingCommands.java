@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.admin;
 
+import io.coffer.common.unit.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,64 @@ final class ListingCommands {
                 }
                 return wait && purge != null ? 1 : 0;
             }
+        }
+
+        @Command(
+                name = "partitions",
+                description = "List the partitions of a bucket with their keys, groups, sizes and load.",
+                mixinStandardHelpOptions = true)
+        int partitions(@Parameters(paramLabel = "NAME") String bucket) throws AdminFailure {
+            try (AdminClient client = admin.client()) {
+                new BucketCuts(admin, client, bucket).print();
+            }
+            return 0;
+        }
+
+        @Command(
+                name = "split",
+                description =
+                        "Cut a bucket at some keys, and wait until each part has its own metadata group. This cannot be undone.",
+                mixinStandardHelpOptions = true)
+        int split(
+                @Parameters(index = "0", paramLabel = "NAME") String bucket,
+                @Parameters(
+                                index = "1..*",
+                                arity = "1..*",
+                                paramLabel = "KEY",
+                                description = "The first key of a new partition.")
+                        List<String> keys,
+                @Option(
+                                names = "--wait",
+                                paramLabel = "DURATION",
+                                defaultValue = "10min",
+                                description = "How long to wait for each cut. Default: 10min")
+                        String wait)
+                throws AdminFailure, InterruptedException {
+            Duration patience;
+            try {
+                patience = Durations.parse(wait);
+            } catch (IllegalArgumentException e) {
+                throw misuse("--wait: " + e.getMessage());
+            }
+            if (keys.contains("")) {
+                throw misuse("A key must not be empty");
+            }
+            try (AdminClient client = admin.client()) {
+                BucketCuts cuts = new BucketCuts(admin, client, bucket);
+                for (String key : keys) {
+                    cuts.cutAt(key, patience);
+                }
+                cuts.print();
+            }
+            return 0;
+        }
+
+        @Command(name = "keep-whole", description = "Forbid further cuts of a bucket.", mixinStandardHelpOptions = true)
+        int keepWhole(
+                @Parameters(paramLabel = "NAME") String bucket,
+                @Option(names = "--off", description = "Allow cuts again.") boolean off)
+                throws AdminFailure {
+            return tell(off ? "DELETE" : "PUT", "buckets", bucket, "keep-whole");
         }
 
         @Command(

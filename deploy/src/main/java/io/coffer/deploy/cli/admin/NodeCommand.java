@@ -111,11 +111,11 @@ final class NodeCommand {
     static final class Metaservers extends Noun {
         @Command(
                 name = "list",
-                description = "List the metadata groups with their members, size, load and moves.",
+                description = "List the metadata groups with their members, size, load, moves and splits.",
                 mixinStandardHelpOptions = true)
         int list() throws AdminFailure {
             try (AdminClient client = admin.client()) {
-                JsonNode groups = client.list(Map.of(), "metaservers");
+                JsonNode groups = client.list(Map.of("splits", "true"), "metaservers");
                 if (groups.isEmpty() && !admin.printsJson()) {
                     admin.print("There are no metaservers to list: a store of one process keeps its metadata itself.");
                 } else {
@@ -131,7 +131,17 @@ final class NodeCommand {
                                     "requestsPerSecond",
                                     "movingFrom",
                                     "movingTo",
-                                    "draining"));
+                                    "draining",
+                                    "partitions",
+                                    "split"));
+                    if (!admin.printsJson()) {
+                        groups.valueStream()
+                                .filter(group -> !group.path("splitObstacle")
+                                        .asString("")
+                                        .isEmpty())
+                                .forEach(group -> admin.print(
+                                        "Note: " + group.path("splitObstacle").asString("") + "."));
+                    }
                 }
             }
             return 0;

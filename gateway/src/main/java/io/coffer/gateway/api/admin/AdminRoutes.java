@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.admin;
 
 import io.coffer.gateway.api.admin.cluster.ClusterRoutes;
+import io.coffer.gateway.api.admin.cluster.SplitRoutes;
 import io.coffer.gateway.api.admin.delivery.DeliveryRoutes;
 import io.coffer.gateway.api.admin.event.EventRoutes;
 import io.coffer.gateway.api.admin.host.HostRoutes;
@@ -57,6 +58,7 @@ final class AdminRoutes {
         routes.addAll(InspectionRoutes.of(parts, reach));
         routes.addAll(SupportRoutes.of(parts, routes));
         routes.addAll(ClusterRoutes.of(parts));
+        routes.addAll(SplitRoutes.of(parts, reach));
         routes.addAll(MonitoringRoutes.of(parts));
         routes.addAll(PriceRoutes.of(parts));
         routes.addAll(StatementRoutes.of(parts, reach));

@@ -13,6 +13,7 @@ import io.coffer.gateway.api.admin.route.Times;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** The documents of the admin interface about nodes, disks and volumes, as {@code docs/reference/admin-api.md} describes them. */
 final class ClusterJson {
@@ -104,8 +105,20 @@ final class ClusterJson {
 
             @Meaning(
                     "Members on draining metaservers. Each stays until it can leave without lowering the group's tolerance.")
-            List<String> draining) {
-        static ListedGroup of(ClusterMap map, MetadataGroup group) {
+            List<String> draining,
+
+            @Meaning("The number of its partitions; null without splits=true, or if the group does not tell.") @Nullable
+            Integer partitions,
+
+            @Meaning(
+                    "NONE, COUNTING the keys of a cut, WAITING to fork, PAUSED for the fork, CLEANING up after it, or UNKNOWN.")
+            String split,
+
+            @Meaning("The reason why the split does not advance; empty if none is known.")
+            String splitObstacle) {
+        /** @param survey null if the groups are not asked */
+        static ListedGroup of(ClusterMap map, MetadataGroup group, @Nullable SplitSurvey survey) {
+            SplitSurvey.Split split = survey == null ? SplitSurvey.Split.UNASKED : survey.splitOf(group.id());
             MetadataGroup.Move move = group.move();
             List<String> members = names(map, group.members());
             return new ListedGroup(
@@ -122,7 +135,10 @@ final class ClusterJson {
                             .map(map.nodes()::get)
                             .filter(node -> node != null && node.draining())
                             .map(Node::label)
-                            .toList());
+                            .toList(),
+                    survey != null && split.isServing() ? survey.countPartitions(group.id()) : null,
+                    split.stage().name(),
+                    split.obstacle());
         }
 
         private static List<String> names(ClusterMap map, List<NodeId> nodes) {

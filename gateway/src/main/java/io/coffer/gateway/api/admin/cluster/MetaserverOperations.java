@@ -34,11 +34,15 @@ final class MetaserverOperations {
         this.metadata = parts.metadata();
     }
 
-    Page<ClusterJson.ListedGroup> listGroups(AdminRequest request) throws RefusedException, RequestException {
+    Page<ClusterJson.ListedGroup> listGroups(AdminRequest request)
+            throws AdminException, RefusedException, RequestException {
         ClusterMap map = map();
+        SplitSurvey survey = request.switchedOn("splits") && !map.groups().isEmpty()
+                ? new SplitSurvey(metadata, map, map.bucketGroups())
+                : null;
         return Page.all(map.groups().values().stream()
                 .sorted(Comparator.comparing(MetadataGroup::id))
-                .map(group -> ClusterJson.ListedGroup.of(map, group))
+                .map(group -> ClusterJson.ListedGroup.of(map, group, survey))
                 .toList());
     }
 

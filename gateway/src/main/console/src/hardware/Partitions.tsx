@@ -1,0 +1,127 @@
+import { Alert, Button, Group, Text, TextInput } from "@mantine/core";
+import { TriangleAlert } from "lucide-react";
+import { useState } from "react";
+import { admin, type Schema, useAdmin } from "../api/admin";
+import { rowsOf } from "../api/queries";
+import { bytes, count, sentence } from "../language/format";
+import { useSession } from "../session/useSession";
+import { shell } from "../ui/Command";
+import { type Column, DataTable } from "../ui/DataTable";
+import { FormDialog, useDialog } from "../ui/Dialog";
+import { act } from "../ui/notices";
+import { Section } from "../ui/Page";
+import { useParameter } from "../ui/useParameter";
+import { Name } from "../ui/values";
+import { LIVE } from "./inventory";
+import { t } from "./texts";
+
+type Partition = Schema["ListedPartition"];
+
+const keyOr = (key: string, otherwise: string) => (key ? <Name>{key}</Name> : otherwise);
+const figure = (value: number | null, format: (value: number) => string) => (value === null ? "–" : format(value));
+
+const COLUMNS: Column<Partition>[] = [
+  { title: t.fromKey, cell: (one) => keyOr(one.startKey, "–") },
+  { title: t.beforeKey, wideOnly: true, cell: (one) => keyOr(one.endKey, "–") },
+  { title: t.group, width: 130, cell: (one) => t.bucketGroup(one.groupId) },
+  { title: t.partitionRows, width: 110, alignRight: true, cell: (one) => figure(one.rows, count) },
+  { title: t.groupSize, width: 100, alignRight: true, wideOnly: true, cell: (one) => figure(one.bytes, bytes) },
+  {
+    title: t.groupLoad,
+    width: 110,
+    alignRight: true,
+    wideOnly: true,
+    cell: (one) => figure(one.requestsPerSecond, count),
+  },
+  { title: t.nextCut, wideOnly: true, cell: (one) => keyOr(one.nextCut, "–") },
+];
+
+/** The partitions of the bucket that the page's address names. */
+export function Partitions() {
+  const [bucket, setBucket] = useParameter("bucket");
+  const [typed, setTyped] = useState(bucket);
+  return (
+    <Section title={t.partitionsOfBucket} description={t.partitionsText}>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          setBucket(typed.trim());
+        }}
+      >
+        <Group align="flex-end" gap="xs">
+          <TextInput label={t.bucket} value={typed} onChange={(event) => setTyped(event.target.value)} />
+          <Button type="submit" variant="default">
+            {t.showPartitions}
+          </Button>
+        </Group>
+      </form>
+      {bucket && <PartitionsOf key={bucket} bucket={bucket} />}
+    </Section>
+  );
+}
+
+function PartitionsOf({ bucket }: { bucket: string }) {
+  const { may } = useSession();
+  const [dialog, open] = useDialog();
+  const params = { path: { bucket } };
+  const query = useAdmin("get", "/v1/buckets/{bucket}/partitions", { params }, LIVE);
+  const layout = query.data;
+  const keepWhole = () => admin.PUT("/v1/buckets/{bucket}/keep-whole", { params });
+  const allowCuts = () => admin.DELETE("/v1/buckets/{bucket}/keep-whole", { params });
+  return (
+    <>
+      {layout?.keptWhole && <Text size="sm">{t.keptWholeText}</Text>}
+      {layout?.partitions
+        .filter((one) => one.obstacle)
+        .map((one) => (
+          <Alert key={one.groupId} color="yellow" icon={<TriangleAlert />} className="wraps">
+            {sentence(one.obstacle)}
+          </Alert>
+        ))}
+      <DataTable
+        label={t.partitions}
+        rows={rowsOf(query, (answer) => answer.partitions)}
+        rowKey={(one) => one.groupId}
+        columns={COLUMNS}
+        empty={null}
+      />
+      {layout && may("SplitBucket") && (
+        <Group gap="xs">
+          <Button
+            variant="default"
+            disabled={layout.keptWhole}
+            onClick={() => open((close) => <SplitBucket bucket={bucket} onClose={close} />)}
+          >
+            {t.split}
+          </Button>
+          <Button variant="default" onClick={() => act(layout.keptWhole ? allowCuts : keepWhole)}>
+            {layout.keptWhole ? t.allowCuts : t.keepWhole}
+          </Button>
+        </Group>
+      )}
+      {dialog}
+    </>
+  );
+}
+
+function SplitBucket({ bucket, onClose }: { bucket: string; onClose: () => void }) {
+  const [key, setKey] = useState("");
+  return (
+    <FormDialog
+      title={t.splitTitle(bucket)}
+      submit={t.split}
+      onClose={onClose}
+      command={shell("coffer admin bucket split", bucket, key.startsWith("-") && "--", key || "KEY")}
+      onSubmit={() => admin.POST("/v1/buckets/{bucket}/split", { params: { path: { bucket } }, body: { key } })}
+    >
+      <Text size="sm">{t.splitText}</Text>
+      <TextInput
+        label={t.cutKey}
+        required
+        data-autofocus
+        value={key}
+        onChange={(event) => setKey(event.target.value)}
+      />
+    </FormDialog>
+  );
+}

@@ -1,0 +1,202 @@
+package io.coffer.gateway.api.admin.cluster;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.split.Cut;
+import io.coffer.common.metadata.split.PartitionsPage;
+import io.coffer.common.metadata.split.SplitCommand;
+import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.NamedBuckets;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.Keys;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BucketService;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the partitions of a bucket, orders cuts, and keeps buckets whole. The leader of a group carries a cut out. Thread-safe. */
+public final class SplitRoutes {
+    private final MetadataService metadata;
+    private final BucketService buckets;
+    private final NamedBuckets named;
+
+    private SplitRoutes(AdminParts parts, AdminScopeCheck reach) {
+        this.metadata = parts.metadata();
+        this.buckets = parts.buckets();
+        this.named = new NamedBuckets(parts, reach);
+    }
+
+    record BucketPartitions(
+            String bucket,
+
+            @Meaning("Whether an operator has forbidden further cuts.")
+            boolean keptWhole,
+
+            @Meaning("In the order of their keys.") List<ListedPartition> partitions) {}
+
+    record ListedPartition(
+            @Meaning("Its first key; empty for the first partition.")
+            String startKey,
+
+            @Meaning("The first key of the next partition; empty for the last.")
+            String endKey,
+
+            String groupId,
+
+            @Meaning(
+                    "Its versions, delete markers and uploads. The figures are null while the group does not tell them.")
+            @Nullable
+            Long rows,
+
+            @Meaning("The size of their content.") @Nullable Long bytes,
+
+            @Meaning("The average since the previous measurement, over at least five seconds.") @Nullable
+            Long requestsPerSecond,
+
+            @Meaning("The key at which it is about to be cut; empty if there is none yet.")
+            String nextCut,
+
+            @Meaning("The reason why its group is not split now; empty if none is known.")
+            String obstacle) {}
+
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
+        SplitRoutes routes = new SplitRoutes(parts, reach);
+        return List.of(
+                Route.route(
+                                "GetBucketPartitions",
+                                "GET buckets/{bucket}/partitions",
+                                Access.READ_ONLY,
+                                "Shows the partitions of a bucket with their keys, groups, sizes and load.")
+                        .answers(BucketPartitions.class, routes::show),
+                Route.route(
+                                "SplitBucket",
+                                "POST buckets/{bucket}/split",
+                                Access.OPERATIONS,
+                                "Orders a cut of a bucket, unless a partition begins at the key. 409 CutUnderWay while the group prepares another cut, 409 KeptWhole, 409 OneProcess in a single-node deployment.")
+                        .body(Field.name("key", "The first key of the new partition. No object needs to have it.")
+                                .needed())
+                        .does(routes::split),
+                Route.route(
+                                "KeepBucketWhole",
+                                "PUT buckets/{bucket}/keep-whole",
+                                Access.OPERATIONS,
+                                "Forbids further cuts of a bucket, and cancels those that are ordered. 409 OneProcess in a single-node deployment.")
+                        .does(routes::keepWhole),
+                Route.route(
+                                "AllowBucketCuts",
+                                "DELETE buckets/{bucket}/keep-whole",
+                                Access.OPERATIONS,
+                                "Allows cuts of a bucket again.")
+                        .does(routes::allowCuts));
+    }
+
+    private BucketPartitions show(AdminRequest request) throws RefusedException, RequestException {
+        Bucket bucket = named.visible(request);
+        SplitSurvey survey = new SplitSurvey(
+                metadata,
+                map(),
+                bucket.partitions().stream().map(Partition::group).toList());
+        return new BucketPartitions(
+                bucket.qualifiedName(),
+                bucket.isKeptWhole(),
+                bucket.partitions().stream()
+                        .map(partition -> listed(partition, survey))
+                        .toList());
+    }
+
+    private static ListedPartition listed(Partition partition, SplitSurvey survey) {
+        SplitSurvey.Split split = survey.splitOf(partition.group());
+        Optional<PartitionsPage.Load> load = split.isServing() ? survey.loadOf(partition) : Optional.empty();
+        Cut cut = split.cut();
+        return new ListedPartition(
+                partition.startKey(),
+                partition.endKey(),
+                Integer.toString(partition.group().value()),
+                load.map(PartitionsPage.Load::rows).orElse(null),
+                load.map(PartitionsPage.Load::bytes).orElse(null),
+                load.map(PartitionsPage.Load::requestsPerSecond).orElse(null),
+                cut != null && cut.partition().equals(partition.id()) ? cut.key() : "",
+                split.obstacle());
+    }
+
+    private void split(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        String key = request.required("key");
+        if (!StandardCharsets.UTF_8.newEncoder().canEncode(key) || !Keys.fits(key)) {
+            throw AdminException.invalid("'key' must have at most " + Keys.MAX_BYTES + " bytes of UTF-8");
+        }
+        Bucket bucket = splittable(request);
+        for (int attempt = 0; ; attempt++) {
+            try {
+                orderCut(bucket, key);
+                return;
+            } catch (RefusedException e) {
+                if (e.refusal() == Refusal.ENTITY_IN_USE) {
+                    throw new AdminException(
+                            409,
+                            "CutUnderWay",
+                            "metadata group "
+                                    + MetadataService.partitionOf(bucket, key)
+                                            .group()
+                                            .value() + " is preparing another cut");
+                }
+                if (e.refusal() != Refusal.WRONG_PARTITION || attempt == MetadataService.MAX_REROUTES) {
+                    throw e;
+                }
+            }
+            bucket = metadata.again(bucket);
+        }
+    }
+
+    private void orderCut(Bucket bucket, String key) throws AdminException, RefusedException, RequestException {
+        Partition partition = MetadataService.partitionOf(bucket, key);
+        if (partition.startKey().equals(key)) {
+            return;
+        }
+        if (bucket.isKeptWhole()) {
+            throw new AdminException(
+                    409, "KeptWhole", "the bucket is kept whole; 'coffer admin bucket keep-whole --off' allows cuts");
+        }
+        metadata.submit(partition.group(), new SplitCommand.BeginCut(MetadataService.ref(bucket, partition), key));
+    }
+
+    private void keepWhole(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        buckets.put(splittable(request), DocumentKind.KEEP_WHOLE, ByteBuffer.allocate(0));
+    }
+
+    private void allowCuts(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        buckets.remove(splittable(request), DocumentKind.KEEP_WHOLE);
+    }
+
+    private Bucket splittable(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        Bucket bucket = named.visible(request);
+        if (map().groups().isEmpty()) {
+            throw new AdminException(
+                    409, "OneProcess", "a single-node deployment has one group for all buckets, and never splits it");
+        }
+        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+            throw new AdminException(
+                    409, "UpgradeUnfinished", "groups are split only after 'coffer admin upgrade finish'");
+        }
+        return bucket;
+    }
+
+    private ClusterMap map() throws RefusedException, RequestException {
+        return metadata.query(new ClusterQuery.GetClusterMap()).map();
+    }
+}
