@@ -53,7 +53,7 @@ public final class BucketEvents implements Measured {
         connections = new TargetConnections(targets, parts.outbound(), clock);
         logs = new ChangeLogs(metadata, parts.maps(), parts.buckets());
         notifications = new Notifications(parts.buckets(), parts.documents(), targets, connections, this::wake);
-        watches = new Watches(metadata, parts.buckets());
+        watches = new Watches(metadata, parts.buckets(), logs);
     }
 
     private void wake() {

@@ -109,6 +109,7 @@ final class DeliveryTurn {
                     target,
                     EventJson.loss(
                             bucket,
+                            turn.group(),
                             rules,
                             position + 1,
                             page.first() - 1,

@@ -1,17 +1,20 @@
 package io.coffer.gateway.feature.event;
 
 import io.coffer.common.id.BucketId;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.bucket.Origin;
 import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.gateway.core.header.UriEncoding;
 import io.coffer.gateway.feature.event.sender.EventMessage;
 import io.coffer.gateway.feature.event.sender.EventTarget;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.zip.CRC32C;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -31,8 +34,11 @@ final class EventJson {
 
     static EventMessage message(BucketId bucket, EventRules rules, EventRules.Event event, EventTarget target) {
         ObjectChange change = event.change();
-        String id = bucket.value() + "-" + HEX.toHexDigits(change.tick()) + "-"
-                + target.id().name().replace('.', '_');
+        // The groups of one bucket may give the same tick to different keys.
+        CRC32C key = new CRC32C();
+        key.update(change.key().getBytes(StandardCharsets.UTF_8));
+        String id = bucket.value() + "-" + HEX.toHexDigits(change.tick()) + "-" + HEX.toHexDigits((int) key.getValue())
+                + "-" + target.id().name().replace('.', '_');
         return new EventMessage(id, rules.bucket() + "/" + change.key(), of(rules, event, target.format()));
     }
 
@@ -97,12 +103,13 @@ final class EventJson {
                         .toString());
     }
 
-    /** Tells a consumer that the entries from one number to another were dropped. */
-    static EventMessage loss(BucketId bucket, EventRules rules, long first, long last, long millis) {
+    /** Tells a consumer that the entries of a group from one number to another were dropped. */
+    static EventMessage loss(BucketId bucket, GroupId group, EventRules rules, long first, long last, long millis) {
         String json = notice("coffer:EventsLost", rules.bucket(), millis)
                 .put("Changes", last - first + 1)
                 .toString();
-        return new EventMessage(bucket.value() + "-lost-" + first + "-" + last, rules.bucket(), json);
+        return new EventMessage(
+                bucket.value() + "-lost-" + group.value() + "-" + first + "-" + last, rules.bucket(), json);
     }
 
     private static ObjectNode notice(String event, String bucket, long millis) {

@@ -6,7 +6,9 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.change.ChangeCommand;
+import io.coffer.common.metadata.change.ChangeCursor;
 import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.change.ChangesPage;
 import io.coffer.common.metadata.change.ObjectChange;
@@ -25,11 +27,14 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Streams the events of a bucket to a client, as MinIO's {@code mc watch} expects them. Thread-safe. */
 public final class Watches {
@@ -43,21 +48,13 @@ public final class Watches {
 
     private final MetadataService metadata;
     private final BucketService buckets;
+    private final ChangeLogs logs;
     private volatile boolean ended;
 
-    /** The cursor of a watch in one group. */
-    private static final class Position {
-        final GroupId group;
-        long last;
-
-        Position(GroupId group) {
-            this.group = group;
-        }
-    }
-
-    Watches(MetadataService metadata, BucketService buckets) {
+    Watches(MetadataService metadata, BucketService buckets, ChangeLogs logs) {
         this.metadata = metadata;
         this.buckets = buckets;
+        this.logs = logs;
     }
 
     /**
@@ -76,8 +73,7 @@ public final class Watches {
                                 DocumentKind.SUBSCRIPTIONS,
                                 before -> Objects.requireNonNullElse(before, Subscription.encode(List.of()))));
         String consumer = "watch:" + UUID.randomUUID();
-        List<Position> positions =
-                ChangeLogs.groupsOf(bucket).stream().map(Position::new).toList();
+        Map<GroupId, Long> positions = new LinkedHashMap<>();
         try {
             renew(bucket, consumer, positions);
         } catch (RefusedException e) {
@@ -107,19 +103,37 @@ public final class Watches {
         ended = true;
     }
 
-    private void renew(Bucket bucket, String consumer, List<Position> positions)
+    /** Also follows the groups that have forked. Each has a copy of the cursor as it was last renewed, so a few events may come twice. */
+    private void renew(Bucket bucket, String consumer, Map<GroupId, Long> positions)
             throws RefusedException, RequestException {
-        for (Position position : positions) {
-            position.last = metadata.submit(
-                            position.group, new ChangeCommand.WatchChanges(bucket.id(), consumer, position.last))
-                    .position();
+        Map<Partition, ChangeCursor> cursors = logs.inEachPartition(
+                bucket,
+                partition -> metadata.submit(
+                        partition.group(),
+                        new ChangeCommand.WatchChanges(
+                                bucket.id(), consumer, positions.getOrDefault(partition.group(), 0L))));
+        positions.clear();
+        cursors.forEach((partition, cursor) -> positions.put(partition.group(), cursor.position()));
+    }
+
+    /** Null if the partition has moved to another group. */
+    private @Nullable ChangesPage read(Bucket bucket, String consumer, GroupId group, long after)
+            throws RefusedException, RequestException {
+        try {
+            return metadata.query(group, new ChangeQuery.ReadChanges(bucket.id(), consumer, after));
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.NO_SUCH_ENTITY
+                    && metadata.again(bucket).partitionIn(group).isEmpty()) {
+                return null;
+            }
+            throw e;
         }
     }
 
     private void stream(
             Bucket bucket,
             String consumer,
-            List<Position> positions,
+            Map<GroupId, Long> positions,
             Function<ObjectChange, String> lines,
             ResponseSink sink)
             throws RefusedException, RequestException, IOException, InterruptedException {
@@ -128,14 +142,18 @@ public final class Watches {
         write(sink, NO_EVENTS);
         while (!ended && System.nanoTime() - began < LIFETIME.toNanos()) {
             boolean idle = true;
-            for (Position position : positions) {
-                ChangesPage page = metadata.query(
-                        position.group, new ChangeQuery.ReadChanges(bucket.id(), consumer, position.last));
-                write(sink, page.changes().stream().map(lines).collect(Collectors.joining()));
-                position.last = page.last();
-                idle &= page.changes().isEmpty();
+            boolean moved = false;
+            for (Map.Entry<GroupId, Long> position : positions.entrySet()) {
+                ChangesPage page = read(bucket, consumer, position.getKey(), position.getValue());
+                if (page == null) {
+                    moved = true;
+                } else {
+                    write(sink, page.changes().stream().map(lines).collect(Collectors.joining()));
+                    position.setValue(page.last());
+                    idle &= page.changes().isEmpty();
+                }
             }
-            if (System.nanoTime() - pinged >= PING.toNanos()) {
+            if (moved || System.nanoTime() - pinged >= PING.toNanos()) {
                 pinged = System.nanoTime();
                 write(sink, NO_EVENTS);
                 renew(bucket, consumer, positions);

@@ -6,6 +6,7 @@ import io.coffer.common.metadata.replica.ReplicationRule;
 import io.coffer.gateway.feature.replication.transfer.SetAside;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,20 @@ public record DestinationStatus(
                 consumer == null ? "" : consumer.cursor().failure(),
                 progress.setAside().named(),
                 progress.setAside().unnamedSinceMillis() != 0);
+    }
+
+    /** Adds the state of another partition. */
+    DestinationStatus plus(DestinationStatus other) {
+        return new DestinationStatus(
+                destination,
+                waiting + other.waiting,
+                Math.min(oldestMillis, other.oldestMillis),
+                scanned < 0 || other.scanned < 0 ? Math.max(scanned, other.scanned) : scanned + other.scanned,
+                failure.isEmpty() ? other.failure : failure,
+                Stream.concat(failed.stream(), other.failed.stream())
+                        .limit(SetAside.MAX_NAMED)
+                        .toList(),
+                moreFailed || other.moreFailed || failed.size() + other.failed.size() > SetAside.MAX_NAMED);
     }
 
     static long oldestMillis(ChangeLogsReply.@Nullable Consumer consumer, ReplicationProgress progress) {

@@ -1,5 +1,7 @@
 package io.coffer.gateway.feature.replication;
 
+import io.coffer.common.metadata.KeyOrder;
+import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.gateway.feature.replication.transfer.SetAside;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 record ReplicationProgress(int rules, @Nullable Scan scan, SetAside setAside) {
     /**
-     * A walk over all versions, which sends those without a receipt.
+     * A walk over all versions of a partition, which sends those without a receipt.
      *
      * @param version the sequence of the last version of {@code key} that is done
      * @param sinceMillis the time from which its work has been due
@@ -46,6 +48,21 @@ record ReplicationProgress(int rules, @Nullable Scan scan, SetAside setAside) {
                 scan == null ? dueMillis : scan.sinceMillis(),
                 setAside.unnamedSinceMillis() == 0 ? dueMillis : setAside.unnamedSinceMillis());
         return new ReplicationProgress(definition, new Scan("", 0, 0, since), setAside.scanned());
+    }
+
+    /** Leaves out the keys of other partitions. Both sides of a cut begin with the progress of the whole. */
+    ReplicationProgress within(Partition partition) {
+        SetAside own = setAside;
+        for (SetAside.Failure failure : setAside.named()) {
+            own = partition.contains(failure.key()) ? own : own.minus(failure.key(), failure.version());
+        }
+
+        return new ReplicationProgress(
+                rules,
+                scan != null && KeyOrder.compare(scan.key(), partition.startKey()) < 0
+                        ? new Scan(partition.startKey(), Long.MAX_VALUE, 0, scan.sinceMillis())
+                        : scan,
+                own);
     }
 
     /** The time until there is work; negative for never. */

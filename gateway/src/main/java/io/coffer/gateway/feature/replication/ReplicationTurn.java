@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.replication;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.change.ChangeCursor;
 import io.coffer.common.metadata.change.ChangesPage;
@@ -40,7 +41,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the outstanding versions of one bucket to one destination, for as long as there are any. They come from the change log, from a scan, and from
+ * Sends the outstanding versions of one partition to one destination, for as long as there are any. They come from the change log, from a scan, and from
  * the versions that were set aside. The cursor passes an entry only after its receipt or its failure is stored. Used once.
  */
 final class ReplicationTurn {
@@ -56,6 +57,7 @@ final class ReplicationTurn {
     private final Parts parts;
     private final Turn turn;
     private final Bucket bucket;
+    private final Partition partition;
     private final ReplicationDestination destination;
     private final ByteBuffer definition;
 
@@ -86,17 +88,25 @@ final class ReplicationTurn {
     /** @param lanes by the name of a remote */
     record Parts(Site site, Links links, Function<String, Lanes> lanes, ReplicationCounts counts) {}
 
-    private ReplicationTurn(Parts parts, Turn turn, Bucket bucket, ByteBuffer definition)
+    private ReplicationTurn(Parts parts, Turn turn, Bucket bucket, Partition partition, ByteBuffer definition)
             throws RefusedException, RequestException {
         this.parts = parts;
         this.turn = turn;
         this.bucket = bucket;
+        this.partition = partition;
         this.definition = definition;
         destination = ReplicationDestination.decode(definition);
         cursor = turn.advance(0, "");
         started = cursor.position();
         stored = ReplicationProgress.decode(turn.progress());
-        progress = stored.rules() == definition.hashCode() ? stored : stored.scanning(definition.hashCode(), now());
+        progress = stored.within(partition);
+        if (stored.rules() != definition.hashCode()) {
+            beginScan(now());
+        }
+    }
+
+    private void beginScan(long dueMillis) {
+        progress = progress.scanning(definition.hashCode(), dueMillis).within(partition);
     }
 
     static void take(Parts parts, Turn turn) throws RefusedException, RequestException, InterruptedException {
@@ -107,8 +117,12 @@ final class ReplicationTurn {
                 : subscriptions.of(bucket).find(turn.consumer()).orElse(null);
         if (bucket == null || subscription == null) {
             turn.giveUp();
-        } else {
-            new ReplicationTurn(parts, turn, bucket, subscription.definition()).run();
+            return;
+        }
+        // A partition that has just moved has taken its cursor along.
+        Partition partition = bucket.partitionIn(turn.group()).orElse(null);
+        if (partition != null) {
+            new ReplicationTurn(parts, turn, bucket, partition, subscription.definition()).run();
         }
     }
 
@@ -166,12 +180,13 @@ final class ReplicationTurn {
         }
     }
 
-    /** The rules may have changed, and the bucket's account may have lost the use of the destination. */
+    /** The partition may have been split, the rules may have changed, and the bucket's account may have lost the use of the destination. */
     private boolean isStillWanted() throws IOException, RequestException {
         Subscriptions subscriptions = parts.site().subscriptions();
         Bucket now = subscriptions.buckets().find(bucket.id()).orElse(null);
         if (now == null
                 || !turn.wanted().getAsBoolean()
+                || !now.partitions().contains(partition)
                 || !now.settings()
                         .equals(bucket.settings().withApplied(now.settings().applied()))) {
             return false;
@@ -184,8 +199,7 @@ final class ReplicationTurn {
         ChangesPage page = turn.read(started);
         if (page.first() - 1 > started) {
             // The log has dropped entries, but their versions still lack receipts.
-            progress = progress.scanning(
-                    definition.hashCode(),
+            beginScan(
                     page.changes().isEmpty() ? now() : page.changes().getFirst().millis());
             endOfPage = () -> {};
             started = page.first() - 1;
@@ -197,6 +211,9 @@ final class ReplicationTurn {
         while (!entries.isEmpty() && unsent.size() < WINDOW) {
             ObjectChange change = entries.remove();
             long number = ++started;
+            if (change.kind() == ObjectChange.Kind.IN_OTHER_GROUP) {
+                continue;
+            }
             Transfers.Work work;
             if (change.kind() != ObjectChange.Kind.VERSION_DELETED) {
                 boolean isNew = change.kind() == ObjectChange.Kind.OBJECT_PUT
@@ -230,7 +247,7 @@ final class ReplicationTurn {
     private void startRetries(Link link, Transfers transfers) {
         SetAside setAside = progress.setAside();
         if (progress.scan() == null && scanning == 0 && setAside.needsScan(now())) {
-            progress = progress.scanning(definition.hashCode(), now());
+            beginScan(now());
         }
         if (retrying == 0 && !setAside.named().isEmpty() && setAside.retryMillis() <= now()) {
             progress = progress.with(progress.setAside().retried(now()));
@@ -257,7 +274,9 @@ final class ReplicationTurn {
             return;
         }
         List<ObjectVersion> page =
-                parts.site().objects().versions().list(bucket, "", scan.key(), scan.version(), WINDOW);
+                parts.site().objects().versions().list(bucket, "", scan.key(), scan.version(), WINDOW).stream()
+                        .filter(version -> partition.contains(version.key()))
+                        .toList();
         for (ObjectVersion version : page) {
             if (destination.isOutstanding(version, false)) {
                 scanning++;

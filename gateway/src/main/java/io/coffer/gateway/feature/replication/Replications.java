@@ -8,6 +8,7 @@ import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.change.ChangeLogsReply;
 import io.coffer.common.metadata.change.Subscription;
@@ -279,23 +280,30 @@ public final class Replications implements Measured {
     /** The state of each destination of a bucket, including the old store of an adoption. */
     public List<DestinationStatus> status(Bucket bucket) throws RefusedException, RequestException {
         List<DestinationStatus> all = new ArrayList<>();
-        GroupId group = ChangeLogs.groupsOf(bucket).getFirst();
-        List<ChangeLogsReply.Consumer> consumers = logs.of(bucket).stream()
-                .flatMap(log -> log.consumers().stream())
-                .toList();
         for (Subscription subscription : site.subscriptions().of(bucket).all()) {
             if (subscription.consumer().startsWith(ReplicationDestination.CONSUMER_PREFIX)) {
-                all.add(DestinationStatus.of(
-                        ReplicationDestination.decode(subscription.definition()),
-                        subscription.definition(),
-                        consumers.stream()
-                                .filter(one -> one.cursor().consumer().equals(subscription.consumer()))
-                                .findFirst()
-                                .orElse(null),
-                        ReplicationProgress.decode(logs.progress(group, bucket.id(), subscription.consumer()))));
+                logs
+                        .inEachPartition(bucket, partition -> status(bucket.id(), partition, subscription))
+                        .values()
+                        .stream()
+                        .reduce(DestinationStatus::plus)
+                        .ifPresent(all::add);
             }
         }
         return all;
+    }
+
+    private DestinationStatus status(BucketId bucket, Partition partition, Subscription subscription)
+            throws RefusedException, RequestException {
+        return DestinationStatus.of(
+                ReplicationDestination.decode(subscription.definition()),
+                subscription.definition(),
+                logs.consumers(partition.group(), bucket).stream()
+                        .filter(one -> one.cursor().consumer().equals(subscription.consumer()))
+                        .findFirst()
+                        .orElse(null),
+                ReplicationProgress.decode(logs.progress(partition.group(), bucket, subscription.consumer()))
+                        .within(partition));
     }
 
     /** Compares one page of a bucket with a destination. Begin at {@link Comparison.Position#START}. */

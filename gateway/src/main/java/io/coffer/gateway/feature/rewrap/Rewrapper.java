@@ -297,7 +297,7 @@ final class Rewrapper implements Step {
                         lost[0] = false;
                     }
                 }
-                return all;
+                return fitted(all, next);
             });
             if (lost[0]) {
                 throw new LostException();
@@ -314,6 +314,22 @@ final class Rewrapper implements Step {
                     && there.beats() == rewrap.beats()
                     && Objects.equals(there.driver(), rewrap.driver());
         }
+    }
+
+    /** Drops the oldest finished rewraps while the document would be too large. */
+    private static List<KeyRewrap> fitted(List<KeyRewrap> all, KeyRewrap kept) {
+        int entries = all.stream().mapToInt(one -> one.groups().size()).sum();
+        List<KeyRewrap> fitting = new ArrayList<>();
+        for (KeyRewrap one : all) {
+            if (entries > Limits.MAX_GROUP_ENTRIES
+                    && !one.isRunning()
+                    && !one.key().equals(kept.key())) {
+                entries -= one.groups().size();
+            } else {
+                fitting.add(one);
+            }
+        }
+        return fitting;
     }
 
     /** Of metadata, but for the system group. A store of one process has none in its map. */

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.usage;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
@@ -8,6 +9,7 @@ import io.coffer.common.job.JobKind;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.common.metadata.split.SplitQuery;
 import io.coffer.common.metadata.usage.BucketSize;
 import io.coffer.common.metadata.usage.ListPartitionSizes;
 import io.coffer.common.metadata.usage.SizesReply;
@@ -19,11 +21,14 @@ import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.LongFunction;
 
 /**
@@ -41,6 +46,8 @@ public final class StorageSampler {
 
     private volatile int buckets;
     private volatile OptionalLong objects = OptionalLong.empty();
+
+    private record Sizes(Map<BucketId, Quantity> buckets, long currentObjects) {}
 
     public StorageSampler(MetadataService metadata, ClusterMapCache maps, String defaultPolicy, InstantSource clock) {
         this.metadata = metadata;
@@ -67,12 +74,13 @@ public final class StorageSampler {
             objects = OptionalLong.empty();
             return;
         }
-        Map<BucketId, Quantity> recorded = new HashMap<>();
-        read(GroupId.SYSTEM, UsageQuery.ListRecordedSizes::new, recorded);
+        Map<BucketId, Quantity> recorded =
+                read(GroupId.SYSTEM, UsageQuery.ListRecordedSizes::new).buckets();
         Map<BucketId, Quantity> actual = new HashMap<>();
         long sum = 0;
-        for (GroupId group : maps.get().bucketGroups()) {
-            sum += read(group, ListPartitionSizes::new, actual);
+        for (Sizes group : readAllGroups()) {
+            group.buckets().forEach((bucket, size) -> actual.merge(bucket, size, Quantity::plus));
+            sum += group.currentObjects();
         }
         objects = OptionalLong.of(sum);
         buckets = actual.size();
@@ -90,9 +98,32 @@ public final class StorageSampler {
         }
     }
 
-    /** Adds all pages to the sizes, and returns the sum of their current objects. */
-    private long read(GroupId group, LongFunction<Query<SizesReply>> pageAt, Map<BucketId, Quantity> sizes)
+    /** Each key is counted exactly once: a group that has forked meanwhile is read again. */
+    private Collection<Sizes> readAllGroups() throws RefusedException, RequestException {
+        Map<GroupId, Sizes> all = new HashMap<>();
+        ClusterMap map = maps.get();
+        for (Set<GroupId> unread = new HashSet<>(map.bucketGroups()); !unread.isEmpty(); ) {
+            for (GroupId group : unread) {
+                all.put(group, read(group, ListPartitionSizes::new));
+            }
+            unread.clear();
+            ClusterMap earlier = map;
+            map = maps.refresh();
+            for (GroupId child : map.bucketGroupsSince(earlier)) {
+                unread.add(child);
+                unread.add(metadata.query(child, new SplitQuery.GetSplitState())
+                        .history()
+                        .relatives()
+                        .getFirst()
+                        .group());
+            }
+        }
+        return all.values();
+    }
+
+    private Sizes read(GroupId group, LongFunction<Query<SizesReply>> pageAt)
             throws RefusedException, RequestException {
+        Map<BucketId, Quantity> sizes = new HashMap<>();
         long sum = 0;
         long start = 0;
         do {
@@ -101,6 +132,6 @@ public final class StorageSampler {
             sum += page.currentObjects();
             start = page.next();
         } while (start != 0);
-        return sum;
+        return new Sizes(sizes, sum);
     }
 }

@@ -83,8 +83,7 @@ final class DiskWalk {
     private Map<Kind, List<ChunkDescriptor>> compare(OnDisk at, Member.Location place, List<ChunkDescriptor> page)
             throws RequestException, ChunkException {
         Set<ExtentId> unnamed = lookups.uncounted(
-                page.stream().map(chunk -> chunk.address().extent()).distinct().toList(),
-                disks.map().bucketGroups());
+                page.stream().map(chunk -> chunk.address().extent()).distinct().toList(), disks.map());
         Set<ChunkAddress> stillThere = unnamed.isEmpty() ? Set.of() : listAgain(at, place);
         Map<Kind, List<ChunkDescriptor>> found = new EnumMap<>(Kind.class);
         for (ChunkDescriptor chunk : page) {

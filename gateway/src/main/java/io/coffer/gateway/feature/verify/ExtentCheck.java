@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,16 +41,14 @@ final class ExtentCheck {
         this.report = report;
     }
 
-    ExtentHealth check(ExtentSlice slice) throws RequestException {
+    /** @param group that of the key whose bytes are in the slice */
+    ExtentHealth check(ExtentSlice slice, GroupId group) throws RequestException {
         ExtentHealth health;
         synchronized (proven.lockOf(cursor.run(), slice.extent())) {
             health = proven.find(cursor.run(), slice.extent());
             if (health == null) {
                 health = prove(slice);
-                List<GroupId> ownerFirst = Stream.concat(Stream.of(slice.owner()), disks.map().bucketGroups().stream())
-                        .distinct()
-                        .toList();
-                if (!lookups.uncounted(List.of(slice.extent()), ownerFirst).isEmpty()) {
+                if (!lookups.isCounted(slice.extent(), group, disks.map())) {
                     health = health.contradicted("no bucket group counts the extent, so its chunks pass for orphans");
                 }
                 proven.keep(cursor.run(), slice.extent(), health);

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.verify;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
@@ -17,6 +18,7 @@ import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.AllGroups;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import java.util.List;
@@ -79,17 +81,24 @@ final class Lookups {
         }
     }
 
-    /** Those of the extents that none of the groups counts. A group is only asked about what the ones before it do not know. */
-    Set<ExtentId> uncounted(List<ExtentId> extents, List<GroupId> groups) throws RequestException {
-        List<ExtentId> left = extents;
+    /** Those of the extents that no group counts. */
+    Set<ExtentId> uncounted(List<ExtentId> extents, ClusterMap known) throws RequestException {
         try {
-            for (int i = 0; i < groups.size() && !left.isEmpty(); i++) {
-                left = metadata.query(groups.get(i), new ReclaimQuery.FindUnreferenced(left))
-                        .extents();
-            }
+            return new AllGroups(metadata, known).unnamed(extents);
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }
-        return Set.copyOf(left);
+    }
+
+    /** Whether any group counts an extent. The likely one is asked first. */
+    boolean isCounted(ExtentId extent, GroupId likely, ClusterMap known) throws RequestException {
+        try {
+            return metadata.query(likely, new ReclaimQuery.FindUnreferenced(List.of(extent)))
+                            .extents()
+                            .isEmpty()
+                    || uncounted(List.of(extent), known).isEmpty();
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
     }
 }

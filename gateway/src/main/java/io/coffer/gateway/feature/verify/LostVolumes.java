@@ -4,7 +4,6 @@ import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeLoss;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -14,6 +13,7 @@ import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.verify.Cursor.InBucket;
+import io.coffer.gateway.store.metadata.AllGroups;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.ArrayList;
@@ -98,12 +98,9 @@ public final class LostVolumes {
         for (Volume volume : volumes) {
             totals.add(VolumeListing.begin(makeReadOnly(volume)));
         }
-        for (GroupId group : map.bucketGroups()) {
-            metadata.submit(
-                    group,
-                    new ReclaimCommand.FenceVolumes(
-                            volumes.stream().map(Volume::id).toList()));
-        }
+        new AllGroups(metadata, map)
+                .submit(new ReclaimCommand.FenceVolumes(
+                        volumes.stream().map(Volume::id).toList()));
         return page(new Position(InBucket.start(""), totals));
     }
 

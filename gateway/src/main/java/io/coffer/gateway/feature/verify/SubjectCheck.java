@@ -5,6 +5,7 @@ import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.verify.Cursor.Unfinished;
+import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +67,9 @@ final class SubjectCheck implements BucketWalk.Visitor {
             if (isRemote) {
                 tiered = true;
             } else if (run instanceof DataRun.ExtentRun(ExtentSlice slice)) {
-                ExtentHealth health = extents.check(slice);
+                ExtentHealth health = extents.check(
+                        slice,
+                        MetadataService.partitionOf(bucket, subject.key()).group());
                 if (health.verdict() != Verdict.WHOLE) {
                     if (!lookups.isIn(bucket, subject, offset, health.extentId())) {
                         break;

@@ -7,19 +7,24 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.change.ChangeCommand;
+import io.coffer.common.metadata.change.ChangeCursor;
 import io.coffer.common.metadata.change.ChangeLogsReply;
 import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.change.ChangeTotals;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.AllGroups;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketService;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /** Reads the state of the change logs of all bucket groups, and sets their limit. Thread-safe. */
 public final class ChangeLogs {
@@ -52,18 +57,75 @@ public final class ChangeLogs {
         }
     }
 
-    /** The log of one bucket in each group that holds a part of it. */
-    public List<ChangeLogsReply.Log> of(Bucket bucket) throws RefusedException, RequestException {
-        List<ChangeLogsReply.Log> logs = new ArrayList<>();
-        for (GroupId group : bucket.settings().hasChangeLog() ? groupsOf(bucket) : List.<GroupId>of()) {
-            logs.addAll(metadata.query(group, new ChangeQuery.GetChangeLog(bucket.id()))
-                    .logs());
+    /** Visits the logs of all groups that are due by some time. One that is split meanwhile may be visited twice. */
+    public void visitAll(long dueMillis, Consumer<ChangeLogsReply.Log> visitor)
+            throws RefusedException, RequestException {
+        if (metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+            new AllGroups(metadata, maps.get()).allMatch(group -> {
+                visit(group, dueMillis, visitor);
+                return true;
+            });
         }
-        return logs;
     }
 
-    public static List<GroupId> groupsOf(Bucket bucket) {
-        return bucket.partitions().stream().map(Partition::group).distinct().toList();
+    /** A call to the group of a partition. */
+    @FunctionalInterface
+    public interface PartitionCall<T> {
+        T on(Partition partition) throws RefusedException, RequestException;
+    }
+
+    /**
+     * Makes a call for each partition that a bucket has now, and returns the results in key order. The calls about logs name no partition, so a split does
+     * not refuse them. They are therefore repeated for the successors of a partition that was split meanwhile.
+     */
+    public <T> Map<Partition, T> inEachPartition(Bucket bucket, PartitionCall<T> call)
+            throws RefusedException, RequestException {
+        Map<Partition, T> results = new LinkedHashMap<>();
+        for (boolean called = true; called; ) {
+            called = false;
+            Map<Partition, T> earlier = results;
+            results = new LinkedHashMap<>();
+            for (Partition partition : bucket(bucket.id()).orElse(bucket).partitions()) {
+                T known = earlier.get(partition);
+                called |= known == null;
+                results.put(partition, known == null ? call.on(partition) : known);
+            }
+        }
+        return results;
+    }
+
+    /** The consumers of a bucket's log in one group. */
+    public List<ChangeLogsReply.Consumer> consumers(GroupId group, BucketId bucket)
+            throws RefusedException, RequestException {
+        return metadata.query(group, new ChangeQuery.GetChangeLog(bucket)).logs().stream()
+                .flatMap(log -> log.consumers().stream())
+                .toList();
+    }
+
+    /** The consumers of a bucket, each with the sum of its backlogs in all groups. */
+    public List<ChangeLogsReply.Consumer> consumers(Bucket bucket) throws RefusedException, RequestException {
+        Map<String, ChangeLogsReply.Consumer> sums = new LinkedHashMap<>();
+        if (bucket.settings().hasChangeLog()) {
+            inEachPartition(bucket, partition -> consumers(partition.group(), bucket.id())).values().stream()
+                    .flatMap(List::stream)
+                    .forEach(one -> sums.merge(one.cursor().consumer(), one, ChangeLogs::sum));
+        }
+        return List.copyOf(sums.values());
+    }
+
+    /** Adds the backlogs of one consumer in two groups. The sum has the cursor that fails, or else the one that has advanced last. */
+    public static ChangeLogsReply.Consumer sum(ChangeLogsReply.Consumer one, ChangeLogsReply.Consumer other) {
+        Comparator<ChangeCursor> telling = Comparator.<ChangeCursor, Boolean>comparing(
+                        cursor -> !cursor.failure().isEmpty())
+                .thenComparingLong(ChangeCursor::deliveredMillis);
+        return new ChangeLogsReply.Consumer(
+                telling.compare(one.cursor(), other.cursor()) >= 0 ? one.cursor() : other.cursor(),
+                one.waiting() + other.waiting(),
+                one.lost() + other.lost(),
+                LongStream.of(one.oldestMillis(), other.oldestMillis())
+                        .filter(millis -> millis != 0)
+                        .min()
+                        .orElse(0));
     }
 
     /** Empty once the bucket is deleted. */
@@ -83,8 +145,6 @@ public final class ChangeLogs {
         if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
             throw new RequestException(RequestError.UPGRADE_UNFINISHED);
         }
-        for (GroupId group : groups()) {
-            metadata.submit(group, new ChangeCommand.LimitChangeLogs(maxBytes));
-        }
+        new AllGroups(metadata, maps.get()).submit(new ChangeCommand.LimitChangeLogs(maxBytes));
     }
 }

@@ -6,6 +6,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -22,6 +23,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,12 +35,21 @@ import org.slf4j.LoggerFactory;
 public final class SnapshotListing implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotListing.class);
 
+    /** How often the listing of one partition may begin again. A member that lags can refuse even the newest layout. */
+    private static final int MAX_REROUTES = 8;
+
     private final MetadataService metadata;
     private final ClusterMapCache maps;
-    private final Bucket bucket;
+
     private final String prefix;
     private final long id;
-    private int partitions;
+    private Bucket bucket;
+
+    /** The partition that is being listed; null after the last. */
+    private @Nullable Partition partition;
+
+    private int snapshots;
+    private int reroutes;
     private SnapshotQuery.@Nullable Name snapshot;
     private String after = "";
     private @Nullable VersionSelector afterVersion;
@@ -51,26 +62,27 @@ public final class SnapshotListing implements AutoCloseable {
         this.bucket = bucket;
         this.prefix = prefix;
         this.id = id;
+        partition = bucket.partitions().getFirst();
     }
 
     public boolean hasNext() {
-        return partitions < bucket.partitions().size();
+        return partition != null;
     }
 
     /** The next versions and delete markers, by key and then newest first. There may be none although more follow. */
     public List<ObjectVersion> next() throws RequestException {
-        Partition partition = bucket.partitions().get(partitions);
+        Partition listed = Objects.requireNonNull(partition);
         VersionsPage page;
         try {
             if (snapshot == null) {
-                snapshot = take(partition.group());
+                snapshot = take(listed.group());
             }
             page = metadata.query(
-                    partition.group(),
+                    listed.group(),
                     new SnapshotQuery.ReadSnapshot(
                             snapshot,
                             new ObjectQuery.ListVersions(
-                                    MetadataService.ref(bucket, partition),
+                                    MetadataService.ref(bucket, listed),
                                     prefix,
                                     "",
                                     after,
@@ -79,6 +91,13 @@ public final class SnapshotListing implements AutoCloseable {
                                     true,
                                     resume)));
         } catch (RefusedException e) {
+            // A snapshot outlasts a split, so only the first page of a partition can be refused for one.
+            if (e.refusal() == Refusal.WRONG_PARTITION && reroutes++ < MAX_REROUTES) {
+                close();
+                bucket = metadata.again(bucket);
+                partition = MetadataService.partitionOf(bucket, listed.startKey());
+                return List.of();
+            }
             throw new RequestException(
                     RequestError.SERVICE_UNAVAILABLE,
                     "The bucket cannot be listed: " + (e.detail().isEmpty() ? "it was deleted or moved" : e.detail())
@@ -95,7 +114,8 @@ public final class SnapshotListing implements AutoCloseable {
         resume = page.resume();
         if (!page.truncated() && !resume.hasRemaining()) {
             close();
-            partitions++;
+            partition = listed.endKey().isEmpty() ? null : MetadataService.partitionOf(bucket, listed.endKey());
+            reroutes = 0;
             afterVersion = null;
         }
         return versions;
@@ -128,7 +148,7 @@ public final class SnapshotListing implements AutoCloseable {
 
     private SnapshotQuery.Name take(GroupId group, @Nullable NodeId follower)
             throws RefusedException, RequestException {
-        SnapshotQuery.Name name = new SnapshotQuery.Name(id + partitions, follower);
+        SnapshotQuery.Name name = new SnapshotQuery.Name(id + snapshots++, follower);
         metadata.query(group, new SnapshotQuery.TakeSnapshot(name));
         return name;
     }
@@ -140,7 +160,7 @@ public final class SnapshotListing implements AutoCloseable {
         snapshot = null;
         try {
             if (held != null) {
-                metadata.query(bucket.partitions().get(partitions).group(), new SnapshotQuery.ReleaseSnapshot(held));
+                metadata.query(Objects.requireNonNull(partition).group(), new SnapshotQuery.ReleaseSnapshot(held));
             }
         } catch (RefusedException | RequestException e) {
             LOG.debug("the snapshot of {} is released later: {}", bucket.name(), e.getMessage());

@@ -96,7 +96,7 @@ public final class ClassMover implements Step {
                 advance(group, bucket, walks);
             } catch (RefusedException | RequestException e) {
                 walks.removeIf(walk -> walk.move().bucket().equals(bucket));
-                rounds.fail(String.valueOf(e.getMessage()));
+                rounds.fail(e);
             }
         }
         rounds.then(walks.isEmpty() ? afterwards : () -> work(group, walks, afterwards));
@@ -115,6 +115,7 @@ public final class ClassMover implements Step {
             return;
         }
         rewrites.buckets.settle(bucket);
+        // After a split the key may belong to another group, whose copy of the queue may lack it.
         Partition partition =
                 MetadataService.partitionOf(bucket, walks.getFirst().move().key());
         List<Walk> advanced = new ArrayList<>();

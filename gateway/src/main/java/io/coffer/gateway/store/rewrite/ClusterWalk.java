@@ -19,7 +19,11 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Visits every partition of every bucket, a page in each step. A step that fails is repeated. Used by one thread. */
+/**
+ * Visits every partition of every bucket, a page in each step. A step that fails is repeated. Used by one thread.
+ *
+ * <p>Partitions are never merged. After a split, an index therefore means the lower half of its partition or an earlier one, and no key is skipped.
+ */
 final class ClusterWalk {
 
     private static final int BUCKETS_PER_PAGE = 100;
@@ -96,10 +100,26 @@ final class ClusterWalk {
             buckets.removeFirst();
             partition = 0;
             visit = visits.get();
-        } else if (!visit.page(bucket, bucket.partitions().get(partition))) {
+        } else if (!page(bucket)) {
             partition++;
             visit = visits.get();
         }
         return true;
+    }
+
+    private boolean page(Bucket bucket) throws JobException, RefusedException, RequestException {
+        Partition visited = bucket.partitions().get(partition);
+        try {
+            return visit.page(bucket, visited);
+        } catch (RefusedException e) {
+            if (Rewrites.isAfterSplit(e)
+                    && rewrites.buckets
+                            .find(bucket.id())
+                            .filter(now -> now.partitions().contains(visited))
+                            .isEmpty()) {
+                return true;
+            }
+            throw e;
+        }
     }
 }

@@ -11,6 +11,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.GetUsage;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.rewrite.Conversion;
 import io.coffer.common.metadata.rewrite.ConversionCommand;
@@ -75,8 +76,14 @@ public final class Converter implements Step {
         if (round.isEmpty()) {
             begin();
         }
-        if (!round.isEmpty()) {
-            round.removeFirst().run();
+        try {
+            if (!round.isEmpty()) {
+                round.removeFirst().run();
+            }
+        } catch (RefusedException e) {
+            if (!Rewrites.isAfterSplit(e)) {
+                throw e;
+            }
         }
         return round.isEmpty() && !hasAdvanced ? Progress.DONE : Progress.MORE;
     }
@@ -129,10 +136,14 @@ public final class Converter implements Step {
 
     private ConversionProgress walk(Bucket bucket, ConversionProgress before)
             throws JobException, RefusedException, RequestException {
+        // After a split, the index means the lower half of its partition or an earlier one, so no key is skipped.
         Partition partition = bucket.partitions().get(before.partition());
         Page page = convert(bucket, partition, "", before.position());
         for (String key : page.result().failed()) {
             metadata.submit(partition.group(), new RewriteCommand.QueueRevisit(bucket.id(), key));
+        }
+        if (!page.result().failed().isEmpty()) {
+            requireUnsplit(bucket, partition);
         }
         int next = before.partition() + (page.found().next().hasRemaining() ? 0 : 1);
         return new ConversionProgress(
@@ -175,8 +186,14 @@ public final class Converter implements Step {
                     .anyMatch(revisit -> revisit.bucket().equals(bucket.id()))) {
                 return true;
             }
+            requireUnsplit(bucket, partition);
         }
         return false;
+    }
+
+    /** The calls about a queue name no partition. This one shows that they have reached the group that had the keys. */
+    private void requireUnsplit(Bucket bucket, Partition partition) throws RefusedException, RequestException {
+        metadata.query(partition.group(), new GetUsage(MetadataService.ref(bucket, partition)));
     }
 
     private void revisit(GroupId group, @Nullable Revisit after, LongPredicate isMine)

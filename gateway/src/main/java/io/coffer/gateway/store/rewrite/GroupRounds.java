@@ -56,7 +56,7 @@ final class GroupRounds implements Step {
                 round.removeFirst().run();
             }
         } catch (JobException | RefusedException | RequestException e) {
-            fail(String.valueOf(e.getMessage()));
+            fail(e);
         }
         if (round.isEmpty() && !problem.isEmpty()) {
             throw new JobException(problem);
@@ -84,6 +84,12 @@ final class GroupRounds implements Step {
     /** Adds a step to this round, behind those of the other groups. */
     void then(Job.Pass step) {
         round.add(step);
+    }
+
+    void fail(Exception cause) {
+        if (!Rewrites.isAfterSplit(cause)) {
+            fail(String.valueOf(cause.getMessage()));
+        }
     }
 
     void fail(String why) {

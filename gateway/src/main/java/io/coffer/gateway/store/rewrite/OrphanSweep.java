@@ -1,9 +1,7 @@
 package io.coffer.gateway.store.rewrite;
 
 import io.coffer.common.id.ExtentId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.remote.RemoteException;
@@ -70,15 +68,8 @@ final class OrphanSweep implements TierUpkeep.Task {
     /** Those of the objects that no group uses or is about to delete. */
     static List<TierObject> unnamed(Rewrites rewrites, List<TierObject> objects)
             throws RefusedException, RequestException {
-        List<ExtentId> left = objects.stream().map(TierObject::extent).toList();
-        for (GroupId group : rewrites.currentBucketGroups()) {
-            left = left.isEmpty()
-                    ? left
-                    : rewrites.metadata
-                            .query(group, new ReclaimQuery.FindUnreferenced(left))
-                            .extents();
-        }
-        Set<ExtentId> unnamed = Set.copyOf(left);
+        Set<ExtentId> unnamed = rewrites.allGroups()
+                .unnamed(objects.stream().map(TierObject::extent).toList());
         return objects.stream()
                 .filter(object -> unnamed.contains(object.extent()))
                 .toList();

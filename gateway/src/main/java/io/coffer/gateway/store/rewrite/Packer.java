@@ -99,8 +99,10 @@ public final class Packer implements Step {
                 sweep.addFirst(walk);
             }
         } catch (RefusedException e) {
-            // The bucket was deleted, or has got another policy.
-            if (e.refusal() != Refusal.NO_SUCH_BUCKET && e.refusal() != Refusal.SOURCE_CHANGED) {
+            // The bucket was deleted or split, or has got another policy.
+            if (e.refusal() != Refusal.NO_SUCH_BUCKET
+                    && e.refusal() != Refusal.SOURCE_CHANGED
+                    && !Rewrites.isAfterSplit(e)) {
                 throw e;
             }
         }

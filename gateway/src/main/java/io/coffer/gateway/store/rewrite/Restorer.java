@@ -69,10 +69,13 @@ public final class Restorer implements Step {
     private void advance(GroupId group, VersionRestore restore, ByteBuffer position)
             throws JobException, RefusedException, RequestException {
         Bucket bucket = rewrites.buckets.find(restore.bucket()).orElse(null);
-        if (bucket == null) {
+        // A split leaves the restore on both sides, and the one with the key carries it out.
+        if (bucket == null
+                || !MetadataService.partitionOf(bucket, restore.key()).group().equals(group)) {
             metadata.submit(group, new TierCommand.FinishRestore(null, restore));
+            return;
         }
-        if (bucket == null || bucket.state() != Bucket.State.ACTIVE) {
+        if (bucket.state() != Bucket.State.ACTIVE) {
             return;
         }
         RunRewriter.Target target =

@@ -5,6 +5,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobException;
 import io.coffer.common.job.JobKind;
+import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
@@ -17,6 +18,7 @@ import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.extent.ExtentCopier;
+import io.coffer.gateway.store.metadata.AllGroups;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -127,8 +129,13 @@ public final class Rewrites implements Measured {
     }
 
     /** For decisions by which a group that was left out would lose its data. */
-    List<GroupId> currentBucketGroups() throws RequestException {
-        return maps.refresh().bucketGroups();
+    AllGroups allGroups() throws RequestException {
+        return new AllGroups(metadata, maps.get());
+    }
+
+    /** Whether a split has replaced the partition that some work was planned for. That is no failure: the work is repeated with the new layout. */
+    static boolean isAfterSplit(Exception e) {
+        return e instanceof RefusedException refused && refused.refusal() == Refusal.WRONG_PARTITION;
     }
 
     List<GroupId> bucketGroups() throws RequestException {

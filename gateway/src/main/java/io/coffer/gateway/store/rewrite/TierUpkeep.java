@@ -12,6 +12,7 @@ import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.tier.StorageClass;
+import io.coffer.common.metadata.tier.TierQuery;
 import io.coffer.common.metadata.tier.TierUsage;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
@@ -255,12 +256,13 @@ public final class TierUpkeep implements Step, Measured {
         /** The tier must be found empty twice: once more after all groups refuse new extents in it. */
         private boolean remove() throws JobException, RefusedException, RemoteException, RequestException {
             if (!isFenced) {
-                for (GroupId group : rewrites.currentBucketGroups()) {
-                    metadata.submit(group, new ReclaimCommand.FenceVolumes(List.of(defined.id())));
-                }
+                rewrites.allGroups().submit(new ReclaimCommand.FenceVolumes(List.of(defined.id())));
                 isFenced = true;
                 search = null;
                 return true;
+            }
+            if (!rewrites.allGroups().allMatch(this::holdsNothing)) {
+                return false;
             }
             // Without its owner object, the tier was given up by a removal that was interrupted.
             if (isReached()
@@ -276,6 +278,12 @@ public final class TierUpkeep implements Step, Measured {
             tiers.forget(defined);
             LOG.info("the storage class {} is removed", defined.name());
             return true;
+        }
+
+        private boolean holdsNothing(GroupId group) throws RefusedException, RequestException {
+            TierUsage held = metadata.query(
+                    group, new TierQuery.GetTierUsage(defined.id().value()));
+            return held.extents() == 0 && held.deleting() == 0;
         }
 
         /** A clock that was set back ends the wait too. */

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.usage.BucketSize;
+import io.coffer.common.metadata.usage.ListPartitionSizes;
 import io.coffer.common.metadata.usage.UsageCommand;
 import io.coffer.gateway.access.meter.Meter;
 import io.coffer.gateway.access.meter.RequestClass;
@@ -24,6 +25,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Usage as gateways record it and the admin API shows it. */
@@ -55,6 +58,26 @@ final class UsageRecordsTest extends UsageFixture {
         assertThat(group.commands()).isEmpty();
         assertThat(call("GET usage/report?from=2023-12-01&to=2024-01-01").at("/items/0/byteHours"))
                 .hasToString("{\"replica-3\":7440}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aSplitDuringASampleChangesNoSize(int groupsRead) throws Exception {
+        upgrade();
+        Bucket split = bucket("split", "lab", 10);
+        group.given().object(split, "a", 200);
+        group.given().object(split, "z", 3000);
+        group.splits().cut("split", "z");
+        sample();
+        assertThat(group.calls(UsageCommand.RecordSizes.class)).hasSize(1);
+        group.forgetCalls();
+        group.intercept(Interceptor.before(_ -> group.splits().cut("split", "k"))
+                .onceAfter(groupsRead)
+                .when(call -> call.message() instanceof ListPartitionSizes));
+        sample();
+        assertThat(group.bucket("split").partitions()).hasSize(3);
+        assertThat(group.calls(UsageCommand.RecordSizes.class)).isEmpty();
+        assertThat(sampler.objects()).hasValue(3);
     }
 
     @Test

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -262,6 +263,29 @@ class InventoriesTest {
         work();
         assertThat(lastReport()).contains("\"data\",\"new\"").doesNotContain("\"data\",\"1005\"");
         assertThat(store.metadata.calls(SnapshotQuery.ReleaseSnapshot.class)).hasSize(2);
+    }
+
+    @Test
+    void aReportOfABucketThatIsSplitMeanwhileHasEachKeyOnce() throws Exception {
+        List<String> all = fill(1010);
+        store.metadata.splits().cut("data", "1005");
+        configure(document("Current", ""));
+        Iterator<Runnable> splits = List.<Runnable>of(
+                        () -> store.metadata.splits().cut("data", "1002"),
+                        () -> store.metadata.splits().move("data", "1008"),
+                        () -> store.metadata.splits().cut("data", "1008"))
+                .iterator();
+        store.metadata.intercept(Interceptor.before(_ -> splits.next().run())
+                .times(3)
+                .when(call -> call.message() instanceof SnapshotQuery.TakeSnapshot));
+        while (store.metadata.calls(SnapshotQuery.TakeSnapshot.class).size() < 2) {
+            assertThat(reports.step()).isEqualTo(Step.Progress.MORE);
+        }
+        // The snapshot of the first partition has a second page.
+        store.metadata.splits().cut("data", "1001");
+        store.metadata.splits().dropLeftovers();
+        work();
+        assertThat(lastReport()).isEqualTo(all);
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.coffer.gateway.feature.replication;
 
 import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.io.BufferPool;
@@ -11,6 +10,7 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.ObjectLock;
+import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.change.ChangeLogsReply;
 import io.coffer.common.metadata.cluster.ClusterCommand;
@@ -26,6 +26,7 @@ import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.replica.ReplicationRule;
 import io.coffer.common.seal.Sealer;
 import io.coffer.common.time.ManualTime;
+import io.coffer.gateway.RandomSplits;
 import io.coffer.gateway.access.encryption.CustomerKeyRule;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.core.error.RequestError;
@@ -33,6 +34,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.feature.replication.adopt.Adoptions;
 import io.coffer.gateway.feature.replication.link.CofferLink;
 import io.coffer.gateway.feature.replication.link.Peer;
 import io.coffer.gateway.feature.replication.link.Site;
@@ -58,6 +60,7 @@ import io.coffer.gateway.store.payload.ExpectedDigests;
 import io.coffer.gateway.store.payload.StreamBody;
 import io.coffer.gateway.store.remote.Remotes;
 import io.coffer.gateway.store.tier.Tiers;
+import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -92,6 +95,8 @@ final class SimulatedSite implements AutoCloseable {
     /** The steps that the sender has left, two for each call to its metadata; negative while it does not die. */
     private final AtomicInteger life = new AtomicInteger(-1);
 
+    private volatile Interceptor meanwhile = Interceptor.NONE;
+
     /** The end of a sender. */
     private static final class Killed extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -104,7 +109,7 @@ final class SimulatedSite implements AutoCloseable {
         Random random = new Random(seed);
         metadata = new MetadataService(groups, clock, () -> random, Duration.ofSeconds(10));
         groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
-        groups.given().group(new MetadataGroup(GROUP, List.of()));
+
         groups.tell(GROUP, new RaiseGroupVersion(KnownVersions.DISK_FAULTS));
         // Each site has other bucket ids, as the identities of real clusters differ.
         for (int i = name.charAt(name.length() - 1); i > '0'; i--) {
@@ -141,9 +146,9 @@ final class SimulatedSite implements AutoCloseable {
                 new Tiers(metadata, maps, _ -> null, () -> random, time).classes());
         logs = new ChangeLogs(metadata, maps, buckets);
         replications = new Replications(site, logs, (_, _) -> null, () -> random);
-        groups.intercept((_, proceed) -> {
+        groups.intercept((call, proceed) -> {
             live();
-            CompletableFuture<Reply> reply = proceed.get();
+            CompletableFuture<Reply> reply = meanwhile.intercept(call, proceed);
             live();
             return reply;
         });
@@ -157,6 +162,27 @@ final class SimulatedSite implements AutoCloseable {
 
     Site site() {
         return site;
+    }
+
+    MemoryMetadata groups() {
+        return groups;
+    }
+
+    Adoptions adoptions() {
+        return new Adoptions(replications, logs);
+    }
+
+    /** Lets something else happen between the calls to the metadata. */
+    void intercept(Interceptor next) {
+        meanwhile = next;
+    }
+
+    RandomSplits splits(List<String> keys, Random random) {
+        return new RandomSplits(groups, name, keys, random);
+    }
+
+    Turn turn(GroupId group, String consumer) {
+        return new Turn(metadata, group, bucket().id(), consumer, 1, () -> true);
     }
 
     Bucket bucket() {
@@ -191,22 +217,32 @@ final class SimulatedSite implements AutoCloseable {
         logs.limit(tight ? 600 : 1 << 20);
     }
 
-    /** Works for a destination if the dispatcher would. */
+    /** Works for a destination in each group in which the dispatcher would. */
     void takeTurn(SimulatedSite to, Peer peer, int steps) throws Exception {
+        for (Partition partition : bucket().partitions()) {
+            takeTurn(partition.group(), to, peer, steps);
+        }
+    }
+
+    void takeTurn(GroupId group, SimulatedSite to, Peer peer, int steps) throws Exception {
         String consumer = ReplicationDestination.CONSUMER_PREFIX + to.address();
-        Bucket bucket = bucket();
         List<ChangeLogsReply.Consumer> due = new ArrayList<>();
-        logs.visit(GROUP, clock.millis(), log -> due.addAll(log.consumers()));
+        logs.visit(group, clock.millis(), log -> due.addAll(log.consumers()));
         if (due.stream()
                 .noneMatch(one -> one.cursor().consumer().equals(consumer)
-                        && one.cursor().dueMillis(one.isBehind()) <= clock.millis())) {
+                        && one.cursor().dueMillis(one.isBehind()) <= clock.millis()
+                        && (one.cursor().holder() == 1 || one.cursor().leaseMillis() <= clock.millis()))) {
             return;
         }
         life.set(steps);
         try {
             replications
                     .consumers((of, destination) -> new CofferLink(site, of, destination, peer))
-                    .takeTurn(new Turn(metadata, GROUP, bucket.id(), consumer, 1, () -> true));
+                    .takeTurn(turn(group, consumer));
+        } catch (RefusedException e) {
+            if (bucket().partitionIn(group).isPresent()) {
+                throw e;
+            }
         } catch (RuntimeException e) {
             if (!(e instanceof Killed || e.getCause() instanceof Killed)) {
                 throw e;

@@ -3,9 +3,12 @@ package io.coffer.gateway.feature.rewrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Scheduler;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.encryption.FindSeals;
 import io.coffer.common.metadata.encryption.GroupRewrap;
@@ -16,6 +19,7 @@ import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.encryption.SealTable;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.WallClock;
+import io.coffer.gateway.RandomSplits;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.kms.KeyStoreException;
 import io.coffer.gateway.store.kms.LocalRootKey;
@@ -38,6 +42,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -174,6 +179,42 @@ class RewrapperTest {
         }
         assertAllOpenWith(2);
         assertThat(questions.get()).isGreaterThan(50);
+    }
+
+    @Test
+    void noOldSealSurvivesInGroupsThatForkMeanwhile() throws Exception {
+        for (int version = 2; version <= KnownVersions.DISK_FAULTS; version++) {
+            groups.tell(new ClusterCommand.RaiseClusterVersion(version));
+            groups.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
+        }
+        List<String> names = List.of("a", "b", "c", "d");
+        for (String name : names) {
+            bucket.put(name, seal(CONTEXT), in(CONTEXT));
+            bucket.upload(name, in(""), seal(""));
+        }
+        keys.rotate(key.id());
+        rewraps.begin(key.id());
+        groups.intercept(new RandomSplits(groups, "sealed", names, new Random(3)).before(3, 6));
+        try (Scheduler.Running rewrapper = start()) {
+            assertThat(rewrapper).isNotNull();
+            assertThat(await(KeyRewrap.State.DONE).groups()).hasSize(7);
+        }
+        assertAllOpenWith(2);
+    }
+
+    @Test
+    void theFinishedRewrapsOfManyGroupsMakeRoom() throws Exception {
+        keys.rotate(key.id());
+        List<GroupRewrap> many = IntStream.rangeClosed(1, Limits.MAX_GROUP_ENTRIES)
+                .mapToObj(id -> GroupRewrap.none(new GroupId(id)))
+                .toList();
+        storeRewraps(List.of(KeyRewrap.begun(OTHER, 2, 0).withGroups(many).with(KeyRewrap.State.STOPPED, "")));
+        rewraps.begin(key.id());
+        try (Scheduler.Running rewrapper = start()) {
+            assertThat(rewrapper).isNotNull();
+            Awaitility.await().until(() -> storedRewraps().size() == 1);
+        }
+        assertThat(storedRewraps().getFirst().key()).isEqualTo(key.id());
     }
 
     @Test

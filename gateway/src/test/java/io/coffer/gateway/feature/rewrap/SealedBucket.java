@@ -110,10 +110,12 @@ final class SealedBucket {
 
     /** The rows of a table that have seals of any version of a key. */
     List<SealedRow> rows(UUID key, SealTable table) {
-        return metadata.ask(
-                        GroupId.ONLY_BUCKETS,
-                        new FindSeals(key, Integer.MAX_VALUE, table, NOTHING, NOTHING, Query.MAX_PAGE))
-                .rows();
+        return metadata.map().bucketGroups().stream()
+                .flatMap(group -> metadata
+                        .ask(group, new FindSeals(key, Integer.MAX_VALUE, table, NOTHING, NOTHING, Query.MAX_PAGE))
+                        .rows()
+                        .stream())
+                .toList();
     }
 
     List<Seal> seals(UUID key) {

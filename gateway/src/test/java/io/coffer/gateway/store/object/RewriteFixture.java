@@ -13,6 +13,7 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.cluster.ClusterCommand;
@@ -191,8 +192,11 @@ abstract class RewriteFixture extends CompressionFixture {
     }
 
     ObjectReply find(Bucket bucket, String key, VersionSelector version) {
+        Partition partition = MetadataService.partitionOf(group.bucket(bucket.name()), key);
         return group.ask(
-                GROUP, new ObjectQuery.GetObject(ref(bucket), key, version, new Window.Range(0, Integer.MAX_VALUE)));
+                partition.group(),
+                new ObjectQuery.GetObject(
+                        MetadataService.ref(bucket, partition), key, version, new Window.Range(0, Integer.MAX_VALUE)));
     }
 
     List<ExtentSlice> slices(Bucket bucket, String key) {

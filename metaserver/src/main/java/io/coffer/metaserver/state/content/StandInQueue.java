@@ -2,6 +2,7 @@ package io.coffer.metaserver.state.content;
 
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.metaserver.state.InvariantViolation;
 import io.coffer.metaserver.store.Keys;
@@ -21,8 +22,12 @@ import org.jspecify.annotations.Nullable;
 public final class StandInQueue {
     private StandInQueue() {}
 
-    /** Queues the extent of a slice that is being committed, if it is a stand-in. */
-    public static void add(Transaction tx, ExtentSlice slice) {
+    /**
+     * Queues the extent of a slice that is being committed, if it is a stand-in.
+     *
+     * @param self the group that takes its replacement; a write that began before a fork names an ancestor instead
+     */
+    public static void add(Transaction tx, ExtentSlice slice, GroupId self) {
         VolumeKind kind = slice.standsInFor();
         if (kind == null) {
             return;
@@ -32,7 +37,7 @@ public final class StandInQueue {
         tx.put(
                 StandInRows.WAITING,
                 StandInRows.waiting(id),
-                new ExtentSlice(id, slice.volume(), slice.owner(), length, 0, length).asStandInFor(kind));
+                new ExtentSlice(id, slice.volume(), self, length, 0, length).asStandInFor(kind));
         StandInTotals before = totals(tx);
         tx.put(
                 StandInRows.TOTALS,

@@ -115,7 +115,7 @@ public final class ContentRules {
                 throw new RefusedException(Refusal.INVALID_ARGUMENT, "extent " + slice.extent() + " isn't new");
             }
             scope.tx().put(ContentRows.EXTENTS, row, new StoredExtent(slice.volume(), slice.extentLength(), 1, 0));
-            StandInQueue.add(scope.tx(), slice);
+            StandInQueue.add(scope.tx(), slice, self);
             RewriteRows.countExtent(scope.tx(), scope.bucket(), slice);
             runs.add(new StoredRun.InExtent(slice));
         }

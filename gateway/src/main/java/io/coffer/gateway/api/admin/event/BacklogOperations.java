@@ -20,7 +20,9 @@ import io.coffer.gateway.feature.event.sender.TargetId;
 import io.coffer.gateway.store.change.ChangeLogs;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The waiting events in the admin API. Thread-safe. */
 final class BacklogOperations {
@@ -57,7 +59,7 @@ final class BacklogOperations {
             @Meaning("The limit of each group.") long maxBytes,
             List<EventBacklog> backlogs) {}
 
-    private record Found(BucketId bucket, ChangeLogsReply.Consumer consumer) {}
+    private record Subscriber(BucketId bucket, String consumer) {}
 
     BacklogOperations(AdminParts parts, AdminScopeCheck reach) {
         this.logs = parts.events().logs();
@@ -65,7 +67,7 @@ final class BacklogOperations {
     }
 
     EventBacklogs ofCluster(AdminRequest request) throws RefusedException, RequestException {
-        List<Found> found = new ArrayList<>();
+        Map<Subscriber, ChangeLogsReply.Consumer> sums = new HashMap<>();
         List<ChangeTotals> totals = new ArrayList<>();
         for (GroupId group : logs.groups()) {
             totals.add(logs.visit(
@@ -73,16 +75,18 @@ final class BacklogOperations {
                     Long.MAX_VALUE,
                     log -> log.consumers().stream()
                             .filter(one -> one.isBehind() && isOfEvents(one))
-                            .forEach(one -> found.add(new Found(log.bucket(), one)))));
+                            .forEach(one -> sums.merge(
+                                    new Subscriber(log.bucket(), one.cursor().consumer()), one, ChangeLogs::sum))));
         }
-        found.sort(Comparator.comparingLong(one -> one.consumer().oldestMillis()));
+        List<Map.Entry<Subscriber, ChangeLogsReply.Consumer>> found = new ArrayList<>(sums.entrySet());
+        found.sort(Comparator.comparingLong(one -> one.getValue().oldestMillis()));
         List<EventBacklog> backlogs = new ArrayList<>();
-        for (Found one : found.subList(0, Math.min(found.size(), AdminRequest.MAX_LIMIT))) {
+        for (Map.Entry<Subscriber, ChangeLogsReply.Consumer> one :
+                found.subList(0, Math.min(found.size(), AdminRequest.MAX_LIMIT))) {
+            BucketId bucket = one.getKey().bucket();
             backlogs.add(listed(
-                    logs.bucket(one.bucket())
-                            .map(Bucket::qualifiedName)
-                            .orElse("(deleted bucket " + one.bucket().value() + ")"),
-                    one.consumer(),
+                    logs.bucket(bucket).map(Bucket::qualifiedName).orElse("(deleted bucket " + bucket.value() + ")"),
+                    one.getValue(),
                     true));
         }
         return new EventBacklogs(
@@ -93,8 +97,7 @@ final class BacklogOperations {
 
     Page<EventBacklog> ofBucket(AdminRequest request) throws AdminException, RefusedException, RequestException {
         Bucket bucket = buckets.allowed(request);
-        return Page.all(logs.of(bucket).stream()
-                .flatMap(log -> log.consumers().stream())
+        return Page.all(logs.consumers(bucket).stream()
                 .filter(BacklogOperations::isOfEvents)
                 .map(one -> listed(
                         bucket.qualifiedName(), one, request.caller().operator().isOfCluster()))

@@ -42,9 +42,13 @@ final class AdoptionTurn {
 
     private final Site site;
     private final Turn turn;
-    private final Bucket bucket;
+
     private final Adoption adoption;
     private final Lanes lanes;
+
+    /** It is read again between pages, because a pass may outlast many splits. */
+    private Bucket bucket;
+
     private AdoptionProgress progress = AdoptionProgress.NONE;
     private AdoptionProgress.Pass pass;
     private long renewedNanos = System.nanoTime();
@@ -86,6 +90,7 @@ final class AdoptionTurn {
                     if (!renew()) {
                         return false;
                     }
+                    bucket = site.metadata().again(bucket);
                 }
             }
         } catch (IOException | RequestException e) {

@@ -8,6 +8,7 @@ import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.ObjectLock;
@@ -36,6 +37,8 @@ import io.coffer.gateway.store.object.BucketService;
 import io.coffer.gateway.store.remote.RemoteClient;
 import io.coffer.gateway.store.remote.RemoteException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +48,9 @@ import org.jspecify.annotations.Nullable;
 /** Starts, reports, runs and ends the adoptions of buckets. The caller has authorised the sender. Thread-safe; blocks. */
 public final class Adoptions implements ChangeDispatcher.Consumers {
     private static final String PROBE_KEY = "coffer-write-test";
+
+    /** The other groups stay due, because each must forget its seen entries if the bucket is deleted. */
+    private static final Duration BETWEEN_IDLE_TURNS = Duration.ofMinutes(5);
 
     private final Site site;
     private final Replications replications;
@@ -76,12 +82,15 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
         return Adoption.in(site.subscriptions().of(bucket).all());
     }
 
+    /** The group that runs the passes over the whole bucket. A cut leaves it the first partition, and a move takes its progress along. */
+    private static GroupId leadingGroup(Bucket bucket) {
+        return bucket.partitions().getFirst().group();
+    }
+
     AdoptionProgress progress(Bucket bucket, Adoption adoption) throws RequestException {
         try {
             return AdoptionProgress.decode(logs.progress(
-                    ChangeLogs.groupsOf(bucket).getFirst(),
-                    bucket.id(),
-                    adoption.subscription().consumer()));
+                    leadingGroup(bucket), bucket.id(), adoption.subscription().consumer()));
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }
@@ -95,8 +104,7 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
         return Optional.of(new Status(
                 adoption,
                 progress(bucket, adoption),
-                logs.of(bucket).stream()
-                        .flatMap(log -> log.consumers().stream())
+                logs.consumers(leadingGroup(bucket), bucket.id()).stream()
                         .map(ChangeLogsReply.Consumer::cursor)
                         .filter(cursor -> includes(cursor.consumer()))
                         .map(ChangeCursor::failure)
@@ -292,14 +300,24 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
     @Override
     public void takeTurn(Turn turn) throws RefusedException, RequestException, InterruptedException {
         Bucket bucket = site.subscriptions().buckets().find(turn.bucket()).orElse(null);
-        Adoption adoption = bucket == null ? null : of(bucket).orElse(null);
         if (bucket == null) {
-            forgetSeen(turn);
+            forgetSeen(turn, turn.group());
             turn.giveUp();
-        } else if (adoption == null || !adoption.subscription().consumer().equals(turn.consumer())) {
-            site.subscriptions().buckets().settle(bucket);
+            return;
+        }
+        // A pass proves nothing while a partition that lacks the new stage can still take versions behind it.
+        site.subscriptions().buckets().settle(bucket);
+        Adoption adoption = of(bucket).orElse(null);
+        if (adoption == null || !adoption.subscription().consumer().equals(turn.consumer())) {
+            return;
+        }
+        if (!turn.group().equals(leadingGroup(bucket))) {
+            idle(turn, adoption);
         } else if (new AdoptionTurn(site, turn, bucket, adoption, replications.lanes(adoption.remote())).run()) {
-            forgetSeen(turn);
+            logs.inEachPartition(bucket, partition -> {
+                forgetSeen(turn, partition.group());
+                return Reply.DONE;
+            });
             site.subscriptions()
                     .change(
                             bucket,
@@ -308,9 +326,18 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
         }
     }
 
-    private void forgetSeen(Turn turn) throws RefusedException, RequestException {
+    /** Lets the entries of a group's log go, and drops the progress and the failure that the group has inherited. */
+    private void idle(Turn turn, Adoption adoption) throws RefusedException, RequestException {
+        ChangeCursor cursor = turn.advance(Long.MAX_VALUE, "");
+        if (cursor.wakeMillis() <= site.metadata().idClock().millis()
+                || !cursor.failure().isEmpty()) {
+            turn.note(ByteBuffer.allocate(0), adoption.subscription().definition(), BETWEEN_IDLE_TURNS.toMillis());
+        }
+    }
+
+    private void forgetSeen(Turn turn, GroupId group) throws RefusedException, RequestException {
         while (site.metadata()
-                        .submit(turn.group(), new ReplicaCommand.ForgetSeen(turn.bucket()))
+                        .submit(group, new ReplicaCommand.ForgetSeen(turn.bucket()))
                         .count()
                 > 0) {
             turn.advance(Long.MAX_VALUE, "");

@@ -1,7 +1,6 @@
 package io.coffer.gateway.feature.replication.pair;
 
 import io.coffer.common.id.BucketId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.replica.RemoteBucket;
@@ -61,9 +60,7 @@ public record ReplicatedObjects(Replications replications, ChangeLogs logs) impl
     @Override
     public ObjectFlow.Backlog backlog() throws RefusedException, RequestException {
         Set<BucketId> busy = new LinkedHashSet<>();
-        for (GroupId group : logs.groups()) {
-            logs.visit(group, Long.MAX_VALUE - 1, log -> busy.add(log.bucket()));
-        }
+        logs.visitAll(Long.MAX_VALUE - 1, log -> busy.add(log.bucket()));
         List<DestinationStatus> all = new ArrayList<>();
         List<PairProgress.Problem> problems = new ArrayList<>();
         for (BucketId id : busy) {

@@ -13,7 +13,7 @@ import java.util.List;
 public record SetAside(List<Failure> named, long unnamedSinceMillis, long retryMillis, int rounds) {
     public static final SetAside NONE = new SetAside(List.of(), 0, 0, 0);
 
-    private static final int MAX_NAMED = 25;
+    public static final int MAX_NAMED = 25;
     private static final long FIRST_PAUSE_MILLIS = 5000;
     private static final int MAX_DOUBLINGS = 7;
 
