@@ -227,10 +227,15 @@ public final class MemoryMetadata implements MetadataClient, AutoCloseable {
 
     // Reading the state
 
+    /** Answers a query that may be refused. */
+    public synchronized <R extends Reply> R attempt(GroupId group, Query<R> query) throws RefusedException {
+        return group(group).machine().answer(query);
+    }
+
     /** Answers a query. A refusal fails the test. */
     public synchronized <R extends Reply> R ask(GroupId group, Query<R> query) {
         try {
-            return group(group).machine().answer(query);
+            return attempt(group, query);
         } catch (RefusedException e) {
             throw new AssertionError(query + " was refused", e);
         }

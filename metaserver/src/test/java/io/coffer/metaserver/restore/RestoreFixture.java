@@ -242,7 +242,7 @@ abstract class RestoreFixture {
                 Optional.empty(),
                 takenMillis + 30 * DAY);
         try (Snapshot rows = restored.store(GROUP).snapshot()) {
-            RowInvariants.check(rows, bucket.id());
+            RowInvariants.check(rows);
         }
         List<String> lost = new ArrayList<>();
         new LostVersions(restored).find(one -> lost.add(one.key()));

@@ -3,6 +3,8 @@ package io.coffer.metaserver.rules;
 import static io.coffer.metaserver.machine.TestGroup.BUCKET;
 import static io.coffer.metaserver.machine.TestGroup.PARTITION;
 
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.PartitionId;
 import io.coffer.common.metadata.BucketGroupCommand;
 import io.coffer.common.metadata.change.ChangeCommand;
 import io.coffer.common.metadata.change.Subscription;
@@ -10,6 +12,9 @@ import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.SetAllowance;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.replica.SourceEntry;
+import io.coffer.common.metadata.split.Fork;
+import io.coffer.common.metadata.split.SplitCommand;
+import io.coffer.metaserver.machine.TestGroup;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +22,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
-/** Random commands of quotas and change logs, which name no version. */
+/** Random commands of quotas, change logs and splits, which name no version. */
 final class BookkeepingCommands {
 
     private BookkeepingCommands() {}
@@ -63,6 +68,23 @@ final class BookkeepingCommands {
                         0,
                         random.get().nextInt(1000)));
         all.put(ReplicaCommand.ForgetSeen.class, () -> new ReplicaCommand.ForgetSeen(BUCKET));
+        all.put(SplitCommand.BeginCut.class, () -> new SplitCommand.BeginCut(PARTITION, ""));
+        all.put(
+                SplitCommand.CountCut.class,
+                () -> new SplitCommand.CountCut(random.get().nextInt(5)));
+        all.put(SplitCommand.CancelCut.class, SplitCommand.CancelCut::new);
+        // A fork that took place would hand the locked versions to another group, which SplitSim covers.
+        all.put(
+                SplitCommand.ForkGroup.class,
+                () -> new SplitCommand.ForkGroup(new Fork(
+                        TestGroup.GROUP,
+                        new GroupId(100),
+                        new PartitionId(8),
+                        new PartitionId(9),
+                        List.of(BUCKET),
+                        "uncounted")));
+        all.put(SplitCommand.EndFork.class, () -> new SplitCommand.EndFork(new GroupId(100), true));
+        all.put(SplitCommand.DropLeftovers.class, () -> new SplitCommand.DropLeftovers(1000));
         return all;
     }
 }

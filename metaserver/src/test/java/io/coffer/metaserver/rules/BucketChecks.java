@@ -61,7 +61,7 @@ final class BucketChecks {
     /** Everything that can be read. */
     void all() throws RefusedException {
         try (Snapshot snapshot = group.snapshot()) {
-            RowInvariants.check(snapshot, TestGroup.BUCKET);
+            RowInvariants.check(snapshot);
         }
         assertThat(group.usage())
                 .isEqualTo(new UsageReply(

@@ -54,11 +54,11 @@ public final class RowInvariants {
         this.reader = reader;
     }
 
-    public static void check(Reader reader, BucketId bucket) {
+    public static void check(Reader reader) {
         RowInvariants rows = new RowInvariants(reader);
         rows.each(
                 ReclaimRows.DUE_RELEASES, new byte[] {2}, (key, any) -> rows.queued.add(ReclaimRows.releaseTask(key)));
-        rows.checkVersions(bucket);
+        rows.checkVersions();
         rows.checkParts();
         rows.checkPieces();
         rows.checkUses();
@@ -83,7 +83,7 @@ public final class RowInvariants {
         each(table, new byte[0], action);
     }
 
-    private void checkVersions(BucketId bucket) {
+    private void checkVersions() {
         List<byte[]> keys = new ArrayList<>();
         Map<String, Long> nulls = new HashMap<>();
         Map<String, Long> markers = new HashMap<>();
@@ -95,9 +95,10 @@ public final class RowInvariants {
             assertThat(ObjectRows.versionSequence(row)).isEqualTo(version.sequence());
             use(version.content());
             byte[] key = Keys.escapedKey(row);
+            BucketId bucket = new BucketId(Keys.numberOf(row));
             StoredVersion current = reader.get(ObjectRows.OBJECTS, ObjectRows.object(bucket, key));
-            if (keys.isEmpty() || !Arrays.equals(keys.getLast(), key)) {
-                keys.add(key);
+            if (keys.isEmpty() || !Arrays.equals(keys.getLast(), ObjectRows.object(bucket, key))) {
+                keys.add(ObjectRows.object(bucket, key));
                 assertThat(current != null || version.deleteMarker())
                         .as("the newest version of a key is current, or a delete marker")
                         .isTrue();

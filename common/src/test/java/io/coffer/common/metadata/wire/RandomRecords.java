@@ -44,13 +44,13 @@ public final class RandomRecords {
         this.random = random;
     }
 
-    /** All records in the packages of the metadata that implement an interface, by name. */
+    /** All records and enums in the packages of the metadata that implement an interface, by name. */
     public static List<Class<?>> leaves(Class<?> type) {
         try {
             return ClassPath.from(type.getClassLoader()).getAllClasses().stream()
                     .filter(found -> found.getPackageName().startsWith(Command.class.getPackageName()))
                     .<Class<?>>map(ClassPath.ClassInfo::load)
-                    .filter(found -> found.isRecord() && type.isAssignableFrom(found))
+                    .filter(found -> (found.isRecord() || found.isEnum()) && type.isAssignableFrom(found))
                     .sorted(Comparator.comparing(Class::getName))
                     .toList();
         } catch (IOException e) {

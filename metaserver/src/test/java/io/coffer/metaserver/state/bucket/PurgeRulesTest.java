@@ -110,7 +110,7 @@ class PurgeRulesTest {
         group.tell(new PartitionCommand.ClosePartition(TestGroup.BUCKET, PARTITION.partition()));
         group.releaseAll();
         try (Snapshot snapshot = group.snapshot()) {
-            RowInvariants.check(snapshot, TestGroup.BUCKET);
+            RowInvariants.check(snapshot);
         }
         assertThat(group.due()).containsExactlyInAnyOrderElementsOf(extents);
         assertThat(group.rows("REQUESTS").stream()
@@ -150,7 +150,7 @@ class PurgeRulesTest {
         assertThat(group.get("a").version().attributes().lock()).isEqualTo(VersionLock.NONE.withHold(true));
         assertThat(group.usage()).isEqualTo(new UsageReply(3, 3, 0, 0, 20));
         try (Snapshot snapshot = group.snapshot()) {
-            RowInvariants.check(snapshot, TestGroup.BUCKET);
+            RowInvariants.check(snapshot);
         }
     }
 

@@ -61,7 +61,7 @@ class AppendRulesTest {
     @AfterEach
     void close() throws RefusedException {
         try (Snapshot snapshot = group.snapshot()) {
-            RowInvariants.check(snapshot, TestGroup.BUCKET);
+            RowInvariants.check(snapshot);
         }
         group.close();
     }

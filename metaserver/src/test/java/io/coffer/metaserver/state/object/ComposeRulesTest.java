@@ -62,7 +62,7 @@ class ComposeRulesTest {
     @AfterEach
     void close() throws RefusedException {
         try (Snapshot snapshot = group.snapshot()) {
-            RowInvariants.check(snapshot, TestGroup.BUCKET);
+            RowInvariants.check(snapshot);
         }
         group.close();
     }

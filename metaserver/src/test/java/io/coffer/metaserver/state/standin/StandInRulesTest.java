@@ -59,7 +59,7 @@ final class StandInRulesTest {
     void close() {
         try (TestGroup closed = group;
                 Snapshot rows = closed.snapshot()) {
-            RowInvariants.check(rows, TestGroup.BUCKET);
+            RowInvariants.check(rows);
         }
     }
 
