@@ -273,7 +273,7 @@ public final class Gateway implements Measured {
         AutoCloseable logs = features.accessLogs.start(scheduler, home, share);
         AutoCloseable inventories = features.inventories.start(scheduler, self, share);
         Scheduler.Running coding = StandInRounds.start(scheduler, share, store.metadata, store.maps, store.coder);
-        AutoCloseable metering = startMetering(scheduler, Node.Role.GATEWAY);
+        AutoCloseable serving = startServingJobs(scheduler, Node.Role.GATEWAY);
         AutoCloseable events = features.events.start(scheduler, self, share);
         AutoCloseable replication = features.replications.start(scheduler, self, share);
         AutoCloseable adoption = features.adoptions.start(scheduler, self, share);
@@ -289,16 +289,19 @@ public final class Gateway implements Measured {
                 others.close();
                 features.cache.close();
                 store.remotes.close();
-                metering.close();
+                serving.close();
                 features.history.finish();
             }
         };
     }
 
-    /** Starts the jobs for rate limits and usage records, which every process that serves objects needs. {@link #startJobs} includes them. */
-    public AutoCloseable startMetering(Scheduler scheduler, Node.Role role) {
-        Scheduler.Running jobs = scheduler.start(
-                List.of(features.rateLimits.loadAndFollow(), features.rateShares.job(role), features.usage.job()));
+    /** Starts the jobs for buckets, rate limits and usage records, which every process that serves objects needs. {@link #startJobs} includes them. */
+    public AutoCloseable startServingJobs(Scheduler scheduler, Node.Role role) {
+        Scheduler.Running jobs = scheduler.start(List.of(
+                store.buckets.watchJob(),
+                features.rateLimits.loadAndFollow(),
+                features.rateShares.job(role),
+                features.usage.job()));
         return () -> {
             jobs.close();
             features.usage.finish();

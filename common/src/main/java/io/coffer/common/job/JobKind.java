@@ -21,6 +21,7 @@ public enum JobKind {
             "versions",
             "Empties and deletes the buckets that were deleted with force."),
     BUCKET_RECOVERY(Ownership.LEADER, Pause.REFUSED, "", "Finishes interrupted creations and deletions of buckets."),
+    BUCKET_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Follows changes to buckets and their partitions."),
     CACHE_PURGE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Applies purge requests to the delivery cache."),
     CERTIFICATE_REPORTS(
             Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the expiry of the certificates of a process."),

@@ -171,7 +171,7 @@ public final class GatewayRole {
     public HttpServer serveAdminOnly() throws IOException {
         context.resources().add(context.scheduler().start(gateway.identities().jobs()));
         context.resources().add(context.scheduler().start(gateway.certificates().job(context.node())));
-        context.resources().add(gateway.startMetering(context.scheduler(), Node.Role.METASERVER));
+        context.resources().add(gateway.startServingJobs(context.scheduler(), Node.Role.METASERVER));
         context.resources().add(relay.listen(context.scheduler(), gateway.responder()));
         return Endpoints.listenAdmin(
                 context,

@@ -13,8 +13,9 @@ public final class Subjects {
     public static final char TENANT = 't';
     public static final char BUCKET = 'b';
 
-    // These three are in the log only while the cluster is paired.
     public static final char NAMED_BUCKET = 'n';
+
+    // These two are in the log only while the cluster is paired.
     public static final char PROFILES = 'p';
     public static final char MASTER_KEYS = 'm';
 
@@ -38,6 +39,13 @@ public final class Subjects {
 
     public static String ofNamedBucket(AccountId owner, String qualifiedName) {
         return NAMED_BUCKET + owner.value() + ':' + qualifiedName;
+    }
+
+    /** The qualified name in a subject from {@link #ofNamedBucket}; empty for all others. */
+    public static Optional<String> bucketNamedBy(String subject) {
+        return subject.charAt(0) == NAMED_BUCKET
+                ? Optional.of(subject.substring(subject.indexOf(':') + 1))
+                : Optional.empty();
     }
 
     /** The subject that a named value belongs to; empty if a paired cluster does not pass it on. */

@@ -97,7 +97,7 @@ public final class RateLimits {
 
     private void load(List<String> subjects) throws RefusedException, RequestException {
         Set<String> changed = new HashSet<>(subjects);
-        changed.removeIf(subject -> subject.charAt(0) == Subjects.KEY);
+        changed.removeIf(subject -> subject.charAt(0) == Subjects.KEY || subject.charAt(0) == Subjects.NAMED_BUCKET);
         if (changed.stream().anyMatch(subject -> subject.charAt(0) == Subjects.ACCOUNT)) {
             // An account may have taken its users and buckets to another tenant.
             changed.addAll(byHolder.values().stream()

@@ -2,6 +2,8 @@ package io.coffer.gateway.store.metadata;
 
 import io.coffer.common.cache.BoundedCache;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.AccountQuery;
@@ -11,13 +13,14 @@ import io.coffer.gateway.core.cache.Caches;
 import io.coffer.gateway.core.cache.Recent;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Caches buckets, with one entry for all spellings of a name. A missing bucket is never cached, so a new one is seen at once. A
- * stale entry of a deleted bucket cannot harm objects, because its partitions are closed and refuse all requests. Thread-safe.
+ * stale entry of a deleted bucket cannot harm objects, because its partitions are closed and refuse all requests. An entry is used for a second, and for longer while the {@link BucketWatch} confirms it. Thread-safe.
  */
 public final class BucketCache {
     /** This cache is no {@link Recent}, because it merges entries by revision and finds them under several names. */
@@ -26,6 +29,9 @@ public final class BucketCache {
     /** About half a kilobyte each. */
     private static final int MAX_REMEMBERED = Caches.bucketCapacity();
 
+    private static final Duration WATCH_EVERY = Duration.ofMillis(400);
+
+    final BucketWatch watch;
     private final BucketLookups questions;
     private final MetadataService metadata;
     private final Recent<AccountId, String> tenants;
@@ -34,10 +40,12 @@ public final class BucketCache {
     /** By {@link BucketName#folded}. */
     private final BoundedCache<String, Seen> seen = BoundedCache.ofEntries(MAX_REMEMBERED);
 
-    private record Seen(Bucket bucket, long askedMillis) {}
+    /** @param mark that of the watch before the lookup */
+    private record Seen(Bucket bucket, long askedMillis, long mark) {}
 
     public BucketCache(MetadataService metadata, InstantSource clock) {
         this.questions = new BucketLookups(metadata);
+        this.watch = new BucketWatch(metadata, clock);
         this.metadata = metadata;
         this.tenants = new Recent<>(clock);
         this.clock = clock;
@@ -55,11 +63,12 @@ public final class BucketCache {
      */
     public Bucket fetch(String name, @Nullable String tenant) throws RequestException {
         long now = clock.millis();
+        long mark = watch.mark();
         String within = tenant == null ? "" : tenant;
         try {
             Bucket bucket = questions.ask(name, within);
             drop(name, within, bucket);
-            remember(new Seen(bucket, now));
+            remember(new Seen(bucket, now, mark));
             return bucket;
         } catch (RequestException e) {
             drop(name, within, null);
@@ -117,18 +126,25 @@ public final class BucketCache {
     }
 
     private @Nullable Bucket recent(BucketName name) {
-        Seen last = seen.get(name.folded());
+        String folded = name.folded();
+        Seen last = seen.get(folded);
         if (last == null || !last.bucket.isNamed(name)) {
             return null;
         }
-        long age = clock.millis() - last.askedMillis;
+        long now = clock.millis();
+        long age = now - last.askedMillis;
         // A negative age is a clock that was set back; then nothing is known of the age.
-        return age >= 0 && age < MAX_AGE_MILLIS ? last.bucket : null;
+        return (age >= 0 && age < MAX_AGE_MILLIS) || watch.confirms(folded, last.mark, now) ? last.bucket : null;
+    }
+
+    /** The job that confirms the cached buckets. */
+    public Job watchJob() {
+        return Job.every(JobKind.BUCKET_WATCH, WATCH_EVERY, watch::follow).abandonedAfter(Duration.ZERO);
     }
 
     /** Stores a bucket after a change, so that later lookups see at least that change. */
     public void put(Bucket changed) {
-        remember(new Seen(changed, clock.millis()));
+        remember(new Seen(changed, clock.millis(), BucketWatch.UNWATCHED));
     }
 
     /** Forgets every bucket that the name meant before, except the one that it was found to mean now. */

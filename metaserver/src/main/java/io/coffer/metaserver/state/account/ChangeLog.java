@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The last changes to keys, entities, accounts and tenants, by which gateways learn what to forget. Kept from version 4 of the cluster on. */
+/** The last changes to keys, entities, accounts, tenants and buckets, by which gateways learn what to forget. Kept from version 4 of the cluster on. */
 public final class ChangeLog {
     /** A gateway that has missed more than so many changes forgets everything. */
     static final int KEPT = 10_000;

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.bucket;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
@@ -30,6 +31,7 @@ import io.coffer.metaserver.state.account.RateRows;
 import io.coffer.metaserver.state.account.StoredAccount;
 import io.coffer.metaserver.state.cluster.Allocators;
 import io.coffer.metaserver.state.cluster.ClusterRows;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.quota.Ledgers;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
@@ -245,7 +247,9 @@ public final class BucketRules {
     }
 
     private static void noteChange(Transaction tx, Bucket bucket) {
-        ChangeLog.noteIfPaired(tx, Subjects.ofNamedBucket(bucket.owner(), bucket.qualifiedName()));
+        if (ClusterVersionRules.hasReached(tx, KnownVersions.DISK_FAULTS)) {
+            ChangeLog.note(tx, Subjects.ofNamedBucket(bucket.owner(), bucket.qualifiedName()));
+        }
     }
 
     public static StoredBucket require(Reader tx, BucketId id) throws RefusedException {
