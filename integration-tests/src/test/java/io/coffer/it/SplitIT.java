@@ -72,8 +72,15 @@ class SplitIT {
                     RealFileSystem.at(cluster.directory(metaserver)).deleteRecursively("data");
                 }
                 assertThat(CofferCommand.run(
-                                "cluster", "restore", backups, "--dir", directory.toString(), "--unencrypted"))
+                                settings,
+                                "cluster",
+                                "restore",
+                                backups,
+                                "--dir",
+                                directory.toString(),
+                                "--unencrypted"))
                         .contains("Nothing of the backup is lost");
+                awaitMembers(cluster);
                 assertThat(partitions(cluster).size()).isGreaterThan(GROUPS);
                 try (Store restored = cluster.client()) {
                     checkAll(cluster, restored.s3(), objects);
@@ -149,6 +156,19 @@ class SplitIT {
                             return "";
                         },
                         leader -> !leader.isEmpty());
+    }
+
+    /** After a restore, the other metaservers copy all groups from the first one, which may take all processors of a small machine. */
+    private static void awaitMembers(ClusterProcesses cluster) {
+        await("each group has its members again")
+                .atMost(PATIENCE)
+                .pollInterval(Duration.ofSeconds(2))
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(AdminInterface.list(cluster.admin(0), "metaservers"))
+                        .allSatisfy(group -> {
+                            assertThat(group.path("members").size()).isGreaterThanOrEqualTo(3);
+                            assertThat(group.path("behind")).isEmpty();
+                        }));
     }
 
     private static void checkAll(ClusterProcesses cluster, S3Client s3, NavigableMap<String, Integer> objects)
