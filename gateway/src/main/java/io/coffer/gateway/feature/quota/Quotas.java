@@ -160,7 +160,12 @@ public final class Quotas {
 
     /** A holder's quota; empty if it has none. */
     public Optional<QuotaUse> find(QuotaHolder holder) throws RefusedException, RequestException {
-        return limiting(ask(new QuotaQuery.FindQuota(holder))).stream().findFirst();
+        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+            return Optional.empty();
+        }
+        return metadata.allowances().uses(new QuotaQuery.FindQuota(holder)).stream()
+                .filter(use -> !use.quota().limits().isUnlimited())
+                .findFirst();
     }
 
     /** A page of the quotas within a tenant, or of all quotas if its name is empty, with the oldest first. */

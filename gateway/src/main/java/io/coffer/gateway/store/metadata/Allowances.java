@@ -18,6 +18,7 @@ import io.coffer.common.metadata.quota.QuotasReply;
 import io.coffer.common.metadata.quota.SetAllowance;
 import io.coffer.common.metadata.quota.Shortfall;
 import io.coffer.gateway.core.cache.Recent;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -138,6 +139,10 @@ public final class Allowances {
             if (e.refusal() != Refusal.NO_SUCH_BUCKET && e.refusal() != Refusal.WRONG_PARTITION) {
                 throw e;
             }
+        } catch (RequestException e) {
+            if (e.error() != RequestError.NO_SUCH_BUCKET) {
+                throw e;
+            }
         }
     }
 
@@ -164,14 +169,31 @@ public final class Allowances {
                 .toList();
     }
 
+    /** The quotas that a query finds, with their use. It starts again if a split has taken a part of the use to a group that was not asked. */
+    public List<QuotaUse> uses(QuotaQuery query) throws RefusedException, RequestException {
+        QuotasReply quotas = metadata.query(query);
+        while (true) {
+            List<QuotaUse> uses = uses(quotas);
+            List<Integer> before = ledgerSizes(quotas);
+            quotas = metadata.query(query);
+            if (before.equals(ledgerSizes(quotas))) {
+                return uses;
+            }
+        }
+    }
+
+    private static List<Integer> ledgerSizes(QuotasReply quotas) {
+        return quotas.quotas().stream().map(one -> one.quota().ledger().size()).toList();
+    }
+
     /** The quotas that a bucket counts towards, with their use. */
     public List<QuotaUse> uses(Bucket bucket) throws RequestException {
         try {
-            List<QuotasReply.Counted> quotas = new ArrayList<>();
+            List<QuotaUse> uses = new ArrayList<>();
             for (long quota : bucket.quotas()) {
-                quotas.addAll(metadata.query(new QuotaQuery.GetQuota(quota)).quotas());
+                uses.addAll(uses(new QuotaQuery.GetQuota(quota)));
             }
-            return uses(new QuotasReply(quotas));
+            return uses;
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }
@@ -185,8 +207,10 @@ public final class Allowances {
     public void checkEarly(Bucket bucket, String key, Quantity most, Growth exact) throws RequestException {
         try {
             for (long id : bucket.quotas()) {
-                Place place =
-                        new Place(id, MetadataService.partitionOf(bucket, key).group());
+                Place place = new Place(
+                        id,
+                        MetadataService.partitionOf(metadata.newest(bucket), key)
+                                .group());
                 if (recent.get(place, () -> read(place)).room().covers(most)
                         || recentlyFree.get(id, () -> readFree(id)).covers(most)) {
                     continue;

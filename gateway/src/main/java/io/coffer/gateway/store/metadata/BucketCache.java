@@ -134,7 +134,7 @@ public final class BucketCache {
         long now = clock.millis();
         long age = now - last.askedMillis;
         // A negative age is a clock that was set back; then nothing is known of the age.
-        return (age >= 0 && age < MAX_AGE_MILLIS) || watch.confirms(folded, last.mark, now) ? last.bucket : null;
+        return (age >= 0 && age < MAX_AGE_MILLIS) || watch.confirms(folded, last.mark, now) ? metadata.newest(last.bucket) : null;
     }
 
     /** The job that confirms the cached buckets. */
@@ -160,10 +160,11 @@ public final class BucketCache {
         seen.merge(new BucketName(found.bucket.tenant(), found.bucket.name()).folded(), found, BucketCache::newer);
     }
 
-    /** An answer that was overtaken by a change says nothing new. */
+    /** An answer that was overtaken by a change or a split says nothing new. */
     private static Seen newer(Seen known, Seen found) {
         boolean overtaken = known.bucket.id().equals(found.bucket.id())
-                && known.bucket.settings().revision() > found.bucket.settings().revision();
+                && (known.bucket.settings().revision() > found.bucket.settings().revision()
+                        || Layouts.isNewer(known.bucket.partitions(), found.bucket.partitions()));
         return overtaken ? known : found;
     }
 }

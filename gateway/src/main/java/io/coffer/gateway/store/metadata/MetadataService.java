@@ -34,7 +34,10 @@ import io.coffer.gateway.core.error.RequestException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -60,9 +63,6 @@ import org.slf4j.LoggerFactory;
 public final class MetadataService implements SystemGroupCalls<RequestException>, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataService.class);
 
-    /** How often a call follows a partition map that changed under it. */
-    public static final int MAX_REROUTES = 4;
-
     /** How often a call that was turned away is repeated: load that stays after that must fall, and only clients can do that. */
     private static final int MAX_OVERLOADED_REPEATS = 3;
 
@@ -79,6 +79,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
     private final Supplier<RandomGenerator> random;
     private final Duration deadline;
     private final Allowances allowances;
+    private final Layouts layouts = new Layouts();
     private final LongAdder repeats =
             metrics.counter("coffer.metadata.calls.repeated", "Calls to metadata groups that were retried");
     private final LongAdder unanswered =
@@ -174,13 +175,15 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
     public <R extends Reply> R submit(
             Bucket bucket, String key, Function<PartitionRef, ? extends BucketGroupCommand<R>> command)
             throws RefusedException, RequestException {
-        return routed(
-                bucket,
-                key,
-                partition -> allowances.submit(
-                        bucket.id(),
-                        partition.group(),
-                        command.apply(RequestOrigin.addTo(bucket, ref(bucket, partition)))));
+        return routed(bucket, key, partition -> submitIn(bucket, partition, command));
+    }
+
+    /** Commits a command in one partition, within the quotas of the bucket, and without following a split. */
+    public <R extends Reply> R submitIn(
+            Bucket bucket, Partition partition, Function<PartitionRef, ? extends BucketGroupCommand<R>> command)
+            throws RefusedException, RequestException {
+        return allowances.submit(
+                bucket.id(), partition.group(), command.apply(RequestOrigin.addTo(bucket, ref(bucket, partition))));
     }
 
     /** Asks one group, without routing. */
@@ -268,6 +271,11 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
 
     /** The partition that holds a key. */
     public static Partition partitionOf(Bucket bucket, String key) {
+        return bucket.partitions().get(indexOf(bucket, key));
+    }
+
+    /** The place of that partition among those of the bucket. */
+    public static int indexOf(Bucket bucket, String key) {
         List<Partition> partitions = bucket.partitions();
         int low = 0;
         int high = partitions.size() - 1;
@@ -279,21 +287,91 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
                 high = middle - 1;
             }
         }
-        return partitions.get(low);
+        return low;
     }
 
     private <R> R routed(Bucket bucket, String key, PartitionCall<R> call) throws RefusedException, RequestException {
         routedCalls.increment();
-        Bucket current = bucket;
-        for (int attempt = 0; ; attempt++) {
+        return following(bucket, now -> call.on(partitionOf(now, key)));
+    }
+
+    /** The bucket with the newest partitions that this gateway knows. It makes no call. */
+    public Bucket newest(Bucket bucket) {
+        return layouts.newest(bucket);
+    }
+
+    /** Work that depends on the partitions of a bucket. */
+    @FunctionalInterface
+    public interface LayoutCall<R> {
+        R on(Bucket now) throws RefusedException, RequestException;
+    }
+
+    /**
+     * Runs work with the partitions of a bucket, and runs it again each time that a split makes it fail with WRONG_PARTITION. That refusal is passed
+     * on only if the partitions have not changed. NoSuchBucket if the bucket is gone.
+     */
+    public <R> R following(Bucket bucket, LayoutCall<R> call) throws RefusedException, RequestException {
+        Bucket now = newest(bucket);
+        while (true) {
             try {
-                return call.on(partitionOf(current, key));
+                return call.on(now);
             } catch (RefusedException e) {
-                if (e.refusal() != Refusal.WRONG_PARTITION || attempt == MAX_REROUTES) {
+                if (e.refusal() != Refusal.WRONG_PARTITION) {
+                    throw e;
+                }
+                Bucket refused = now;
+                now = after(refused);
+                if (now.partitions().equals(refused.partitions())) {
                     throw e;
                 }
             }
-            current = again(bucket);
+        }
+    }
+
+    private Bucket after(Bucket refused) throws RequestException {
+        Bucket known = newest(refused);
+        if (!known.partitions().equals(refused.partitions())) {
+            return known;
+        }
+        try {
+            Bucket found = query(new BucketQuery.GetBucket(new BucketName(refused.tenant(), refused.name()).folded()))
+                    .bucket();
+            if (found.id().equals(refused.id())) {
+                layouts.replace(refused, found.partitions());
+                return refused.withPartitions(found.partitions());
+            }
+        } catch (RefusedException e) {
+            if (e.refusal() != Refusal.NO_SUCH_BUCKET) {
+                throw Refusals.toS3(e);
+            }
+        }
+        throw new RequestException(RequestError.NO_SUCH_BUCKET).with("BucketName", refused.name());
+    }
+
+    /** Work with some items whose keys are all in one partition. */
+    @FunctionalInterface
+    public interface Batch<T> {
+        void run(Partition partition, List<T> items) throws RefusedException, RequestException;
+    }
+
+    /** Passes each item to one successful batch, and those of one key in their order. A split regroups the items that are left. */
+    public <T> void inBatches(Bucket bucket, List<T> items, Function<T, String> key, int size, Batch<T> batch)
+            throws RefusedException, RequestException {
+        Deque<T> left = new ArrayDeque<>(items.stream()
+                .sorted(Comparator.comparing(key, KeyOrder::compare))
+                .toList());
+        while (!left.isEmpty()) {
+            int done = routed(bucket, key.apply(left.getFirst()), partition -> {
+                List<T> some = left.stream()
+                        .limit(size)
+                        .takeWhile(item -> partition.contains(key.apply(item)))
+                        .toList();
+                batch.run(partition, some);
+                return some.size();
+            });
+            for (int i = 0; i < done; i++) {
+                left.removeFirst();
+            }
         }
     }
 

@@ -18,6 +18,11 @@ public final class PendingSettings {
 
     /** Returns the bucket once all its partitions have these settings. */
     public static Bucket apply(MetadataService metadata, Bucket bucket) throws RefusedException, RequestException {
+        return metadata.following(bucket, now -> applyToAll(metadata, now));
+    }
+
+    private static Bucket applyToAll(MetadataService metadata, Bucket bucket)
+            throws RefusedException, RequestException {
         PartitionSettings settings = bucket.settings().partition();
         for (Partition partition : bucket.partitions()) {
             // The creator of a new bucket may still be about to open its partitions with older settings.

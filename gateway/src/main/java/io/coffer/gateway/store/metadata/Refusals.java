@@ -10,7 +10,7 @@ public final class Refusals {
 
     public static RequestException toS3(RefusedException refused) {
         return switch (refused.refusal()) {
-            case NO_SUCH_BUCKET, WRONG_PARTITION -> new RequestException(RequestError.NO_SUCH_BUCKET);
+            case NO_SUCH_BUCKET -> new RequestException(RequestError.NO_SUCH_BUCKET);
             case NO_SUCH_KEY -> new RequestException(RequestError.NO_SUCH_KEY);
             case NO_SUCH_VERSION -> new RequestException(RequestError.NO_SUCH_VERSION);
             case NO_SUCH_UPLOAD -> new RequestException(RequestError.NO_SUCH_UPLOAD);
@@ -49,8 +49,13 @@ public final class Refusals {
                                 .because(refused.detail())
                         : new RequestException(RequestError.SLOW_DOWN, "The disk with the metadata is nearly full.")
                                 .because(refused.detail());
-            case SPLITTING, REQUEST_TOO_OLD, STALE_EPOCH, SEAL_TOO_OLD, VERSION_TOO_LOW, NO_SUCH_VOLUME ->
-                new RequestException(RequestError.SERVICE_UNAVAILABLE);
+            case SPLITTING,
+                    WRONG_PARTITION,
+                    REQUEST_TOO_OLD,
+                    STALE_EPOCH,
+                    SEAL_TOO_OLD,
+                    VERSION_TOO_LOW,
+                    NO_SUCH_VOLUME -> new RequestException(RequestError.SERVICE_UNAVAILABLE);
             case INVALID_BUCKET_STATE -> new RequestException(RequestError.INVALID_BUCKET_STATE);
             case INVALID_ARGUMENT -> new RequestException(RequestError.INVALID_ARGUMENT, refused.detail());
             case NO_SUCH_POLICY ->

@@ -4,7 +4,6 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.KeyOrder;
 import io.coffer.common.metadata.Query;
-import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -58,7 +57,7 @@ public final class BucketLister {
 
     private Page<ObjectVersion> ownObjects(Bucket bucket, String prefix, String delimiter, String after, int limit)
             throws RequestException {
-        return pages(bucket, prefix, after, limit, ObjectVersion::key, asked -> {
+        return pages(bucket, prefix, delimiter, after, limit, ObjectVersion::key, asked -> {
             ObjectsPage page = metadata.query(
                     asked.group(),
                     new ObjectQuery.ListObjects(
@@ -98,7 +97,7 @@ public final class BucketLister {
             int limit,
             boolean attributes)
             throws RequestException {
-        return pages(bucket, prefix, after, limit, ObjectVersion::key, asked -> {
+        return pages(bucket, prefix, delimiter, after, limit, ObjectVersion::key, asked -> {
             VersionsPage page = metadata.query(
                     asked.group(),
                     new ObjectQuery.ListVersions(
@@ -118,7 +117,7 @@ public final class BucketLister {
     public Page<Upload> uploads(
             Bucket bucket, String prefix, String delimiter, String after, @Nullable UploadId afterUpload, int limit)
             throws RequestException {
-        return pages(bucket, prefix, after, limit, Upload::key, asked -> {
+        return pages(bucket, prefix, delimiter, after, limit, Upload::key, asked -> {
             UploadsPage page = metadata.query(
                     asked.group(),
                     new UploadQuery.ListUploads(
@@ -145,24 +144,29 @@ public final class BucketLister {
     }
 
     private <T> Page<T> pages(
-            Bucket bucket, String prefix, String after, int limit, Function<T, String> keyOf, PartitionPage<T> ask)
+            Bucket bucket,
+            String prefix,
+            String delimiter,
+            String after,
+            int limit,
+            Function<T, String> keyOf,
+            PartitionPage<T> ask)
             throws RequestException {
-        Bucket current = bucket;
-        for (int attempt = 0; ; attempt++) {
-            try {
-                return new Walk<>(current, prefix, after, keyOf, ask).page(limit);
-            } catch (RefusedException e) {
-                if (e.refusal() != Refusal.WRONG_PARTITION || attempt == MetadataService.MAX_REROUTES) {
-                    throw Refusals.toS3(e);
-                }
-            }
-            current = metadata.again(bucket);
+        try {
+            return metadata.following(bucket, now -> new Walk<>(now, prefix, delimiter, after, keyOf, ask).page(limit));
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
         }
     }
 
     /** The partitions of a bucket as they were when it was looked at, in order. */
     private record Walk<T>(
-            Bucket bucket, String prefix, String after, Function<T, String> keyOf, PartitionPage<T> ask) {
+            Bucket bucket,
+            String prefix,
+            String delimiter,
+            String after,
+            Function<T, String> keyOf,
+            PartitionPage<T> ask) {
         Page<T> page(int limit) throws RefusedException, RequestException {
             if (limit == 0) {
                 // One of no entries is never truncated; it is asked for all the same, because only a partition knows
@@ -173,12 +177,16 @@ public final class BucketLister {
             }
             List<Entry<T>> entries = new ArrayList<>();
             String from = after;
-            boolean first = true;
-            for (Partition partition : bucket.partitions()) {
-                if (!mayHold(partition, prefix, after)) {
+            List<Partition> all = bucket.partitions();
+            int start = MetadataService.indexOf(bucket, KeyOrder.compare(after, prefix) > 0 ? after : prefix);
+            for (int i = start;
+                    i < all.size() && (i == start || all.get(i).startKey().startsWith(prefix));
+                    i++) {
+                Partition partition = all.get(i);
+                if (isCommonPrefix(from) && partition.endKey().startsWith(from)) {
                     continue;
                 }
-                Page<T> page = page(partition, from, first, limit - entries.size());
+                Page<T> page = page(partition, from, i == start, limit - entries.size());
                 entries.addAll(page.entries());
                 if (page.truncated()) {
                     return new Page<>(entries, true);
@@ -188,10 +196,15 @@ public final class BucketLister {
                         case Entry.Item<T>(T value) -> keyOf.apply(value);
                         case Entry.CommonPrefix<T>(String common) -> common;
                     };
-                    first = false;
                 }
             }
             return new Page<>(entries, false);
+        }
+
+        /** Whether a listing that continues behind this name leaves out every key that begins with it. */
+        private boolean isCommonPrefix(String name) {
+            int at = delimiter.isEmpty() || !name.startsWith(prefix) ? -1 : name.indexOf(delimiter, prefix.length());
+            return at >= 0 && at + delimiter.length() == name.length();
         }
 
         /** A page of one partition, which the group answers in several parts if there are many deleted rows in its way. */
@@ -223,7 +236,7 @@ public final class BucketLister {
     /**
      * What a partition is asked for.
      *
-     * @param first whether nothing of the page has been found yet
+     * @param first whether the page begins in this partition, so that a marker of a version or an upload applies
      * @param resume where it stopped when it was asked before
      */
     private record Question(
@@ -231,15 +244,6 @@ public final class BucketLister {
 
     /** @param resume where the group goes on; empty if the page is whole */
     private record Part<T>(List<Entry<T>> entries, boolean truncated, ByteBuffer resume) {}
-
-    private static boolean mayHold(Partition partition, String prefix, String after) {
-        boolean endsBefore = !partition.endKey().isEmpty()
-                && (KeyOrder.compare(partition.endKey(), after) <= 0
-                        || KeyOrder.compare(partition.endKey(), prefix) <= 0);
-        boolean startsBehind = KeyOrder.compare(partition.startKey(), prefix) > 0
-                && !partition.startKey().startsWith(prefix);
-        return !endsBefore && !startsBehind;
-    }
 
     @FunctionalInterface
     private interface PartitionPage<T> {

@@ -5,6 +5,7 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemGroupQuery;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
@@ -33,8 +34,10 @@ import io.coffer.gateway.store.metadata.PendingSettings;
 import io.coffer.gateway.store.metadata.Refusals;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,9 +74,13 @@ public final class BucketService {
                             name.name(), name.folded(), owner, region, policy, settings, name.tenant(), anyCase))
                     .bucket();
             PartitionSettings told = bucket.settings().partition();
-            for (Partition partition : bucket.partitions()) {
-                metadata.submit(partition.group(), new PartitionCommand.OpenPartition(bucket.id(), partition, told));
-            }
+            metadata.following(bucket, now -> {
+                for (Partition partition : now.partitions()) {
+                    metadata.submit(
+                            partition.group(), new PartitionCommand.OpenPartition(bucket.id(), partition, told));
+                }
+                return Reply.DONE;
+            });
             if (bucket.settings().isPending()) {
                 metadata.submit(new BucketCommand.NoteSettingsApplied(bucket.id(), told.revision()));
             }
@@ -90,26 +97,47 @@ public final class BucketService {
 
     /** Deletes an empty bucket; uploads in progress are aborted. BucketNotEmpty leaves everything as it was. */
     public void delete(Bucket bucket) throws RequestException {
-        List<Partition> closed = new ArrayList<>();
+        Set<Partition> closed = new LinkedHashSet<>();
         try {
             metadata.submit(new BucketCommand.BeginBucketDeletion(bucket.id()));
             try {
-                for (Partition partition : bucket.partitions()) {
-                    metadata.submit(
-                            partition.group(), new PartitionCommand.ClosePartition(bucket.id(), partition.id()));
-                    closed.add(partition);
-                }
+                metadata.following(bucket, now -> close(now, closed));
+                metadata.submit(new BucketCommand.FinishBucketDeletion(bucket.id()));
             } catch (RefusedException e) {
                 for (Partition partition : closed) {
-                    metadata.submit(
-                            partition.group(), new PartitionCommand.ReopenPartition(bucket.id(), partition.id()));
+                    reopen(bucket, partition);
                 }
                 metadata.submit(new BucketCommand.CancelBucketDeletion(bucket.id()));
-                throw e;
+                // Another deletion may have found an object, and taken this one back with its own.
+                throw e.refusal() == Refusal.INVALID_ARGUMENT ? new RefusedException(Refusal.BUCKET_NOT_EMPTY) : e;
             }
-            metadata.submit(new BucketCommand.FinishBucketDeletion(bucket.id()));
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
+        }
+    }
+
+    /** Closes all partitions. A closed partition is never split, so these are all that the bucket will have. */
+    private Reply close(Bucket bucket, Set<Partition> closed) throws RefusedException, RequestException {
+        // Closing an empty partition aborts its uploads and refuses its clients, so the others are looked at first.
+        if (bucket.partitions().size() > 1
+                && counters(bucket).stream().anyMatch(usage -> usage.versions() + usage.deleteMarkers() > 0)) {
+            throw new RefusedException(Refusal.BUCKET_NOT_EMPTY);
+        }
+        for (Partition partition : bucket.partitions()) {
+            metadata.submit(partition.group(), new PartitionCommand.ClosePartition(bucket.id(), partition.id()));
+            closed.add(partition);
+        }
+        return Reply.DONE;
+    }
+
+    private void reopen(Bucket bucket, Partition partition) throws RefusedException, RequestException {
+        try {
+            metadata.submit(partition.group(), new PartitionCommand.ReopenPartition(bucket.id(), partition.id()));
+        } catch (RefusedException e) {
+            // One that was split has been reopened by somebody else.
+            if (e.refusal() != Refusal.WRONG_PARTITION) {
+                throw e;
+            }
         }
     }
 
@@ -163,15 +191,30 @@ public final class BucketService {
         }
     }
 
-    /** The counters of a bucket's partitions. One that was split, moved or closed since the bucket was read is left out. */
+    /** The counters of the partitions that a bucket has by now. There are none for closed partitions, or for a bucket that is not open yet or gone. */
     public List<UsageReply> usage(Bucket bucket) throws RequestException {
+        try {
+            return metadata.following(bucket, this::counters);
+        } catch (RefusedException e) {
+            if (e.refusal() != Refusal.WRONG_PARTITION) {
+                throw Refusals.toS3(e);
+            }
+        } catch (RequestException e) {
+            if (e.error() != RequestError.NO_SUCH_BUCKET) {
+                throw e;
+            }
+        }
+        return List.of();
+    }
+
+    private List<UsageReply> counters(Bucket bucket) throws RefusedException, RequestException {
         List<UsageReply> usage = new ArrayList<>();
         for (Partition partition : bucket.partitions()) {
             try {
                 usage.add(metadata.query(partition.group(), new GetUsage(MetadataService.ref(bucket, partition))));
             } catch (RefusedException e) {
-                if (e.refusal() != Refusal.WRONG_PARTITION) {
-                    throw Refusals.toS3(e);
+                if (e.refusal() != Refusal.NO_SUCH_BUCKET) {
+                    throw e;
                 }
             }
         }

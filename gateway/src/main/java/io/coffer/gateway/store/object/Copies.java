@@ -15,13 +15,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commits copies of objects and parts, and starts again if the source is replaced meanwhile. Thread-safe; blocks.
+ * Commits copies of objects and parts, and starts again if the source is replaced or its partition is split meanwhile. Thread-safe; blocks.
  *
  * <p>A copy keeps its source's ETag, even that of a multipart object, unless the bytes are read for a checksum; then the ETag is their MD5. Under
  * an encryption whose ETags are not MD5s, a copy that does not share its bytes gets a random ETag.
  */
 final class Copies {
     private static final int MAX_ATTEMPTS = 4;
+
+    /** Each further attempt needs another split between the lookup of the source and the commit. */
+    private static final int MAX_SPLITS = 16;
 
     private final ObjectCopier copier;
     private final BodyIngest ingest;
@@ -76,15 +79,19 @@ final class Copies {
     private static <P, R> Copied<P, R> repeat(P first, Replan<P> replan, Attempt<P, R> attempt)
             throws RefusedException, RequestException, IOException {
         P plan = first;
-        for (int number = 1; ; number++) {
+        int changes = 0;
+        int splits = 0;
+        while (true) {
             try {
                 return new Copied<>(plan, attempt.run(plan));
             } catch (RefusedException e) {
-                if (e.refusal() != Refusal.SOURCE_CHANGED || number == MAX_ATTEMPTS) {
+                // After a split, the lookup of the next attempt finds the source's new partition.
+                if (e.refusal() == Refusal.SOURCE_CHANGED && ++changes < MAX_ATTEMPTS) {
+                    plan = replan.again();
+                } else if (e.refusal() != Refusal.WRONG_PARTITION || ++splits > MAX_SPLITS) {
                     throw e;
                 }
             }
-            plan = replan.again();
         }
     }
 

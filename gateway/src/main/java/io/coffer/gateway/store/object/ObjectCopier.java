@@ -30,11 +30,13 @@ import org.slf4j.LoggerFactory;
 final class ObjectCopier {
     private static final Logger LOG = LoggerFactory.getLogger(ObjectCopier.class);
 
+    private final MetadataService metadata;
     private final ObjectLookup lookup;
     private final ObjectReader reader;
     private final ObjectWriter writer;
 
-    ObjectCopier(ObjectLookup lookup, ObjectReader reader, ObjectWriter writer) {
+    ObjectCopier(MetadataService metadata, ObjectLookup lookup, ObjectReader reader, ObjectWriter writer) {
+        this.metadata = metadata;
         this.lookup = lookup;
         this.reader = reader;
         this.writer = writer;
@@ -42,9 +44,9 @@ final class ObjectCopier {
 
     /** Whether a copy shares the source's bytes: then it takes no longer for many of them. */
     boolean shares(SourceVersion source, Bucket target, String key, CopyEncryption encryption) {
-        Partition from =
-                MetadataService.partitionOf(source.bucket(), source.name().key());
-        Partition to = MetadataService.partitionOf(target, key);
+        Partition from = MetadataService.partitionOf(
+                metadata.newest(source.bucket()), source.name().key());
+        Partition to = MetadataService.partitionOf(metadata.newest(target), key);
         return from.group().equals(to.group())
                 && encryption.mayShare(source.version())
                 && writer.policyOf(source.bucket()).equals(writer.policyOf(target))
@@ -87,10 +89,11 @@ final class ObjectCopier {
         return new StoredBody(length, shared(source, offset, length), () -> {});
     }
 
-    private static Payload shared(SourceVersion source, long offset, long length) {
+    private Payload shared(SourceVersion source, long offset, long length) {
         String key = source.name().key();
         return new Payload.Shared(
-                MetadataService.ref(source.bucket(), MetadataService.partitionOf(source.bucket(), key)),
+                MetadataService.ref(
+                        source.bucket(), MetadataService.partitionOf(metadata.newest(source.bucket()), key)),
                 key,
                 source.version().version(),
                 offset,

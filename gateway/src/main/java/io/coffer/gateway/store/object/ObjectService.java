@@ -4,7 +4,6 @@ import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.ComposeSource;
 import io.coffer.common.metadata.object.DataRun;
@@ -32,12 +31,10 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.payload.DataKeys;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +70,7 @@ public final class ObjectService {
         this.checksums = new ChecksumRules(metadata);
         this.ingest = new BodyIngest(metadata, lookup, writer);
         this.appender = new Appender(metadata, lookup, ingest);
-        this.copies = new Copies(new ObjectCopier(lookup, reader, writer), ingest);
+        this.copies = new Copies(new ObjectCopier(metadata, lookup, reader, writer), ingest);
         this.uploads = new MultipartUploads(metadata, lookup, ingest, copies, checksums, random);
         this.replicas = new Replicas(metadata, ingest, uploads);
         this.versions = new StoredVersions(metadata, reader);
@@ -393,40 +390,31 @@ public final class ObjectService {
      * @return a reply for each target, in their order; {@link ObjectErrors} explains a refusal in one
      */
     public List<DeleteReply> deleteAll(Bucket bucket, List<DeleteTarget> targets) throws RequestException {
-        Map<Partition, List<Integer>> byPartition = new LinkedHashMap<>();
-        for (int i = 0; i < targets.size(); i++) {
-            ObjectLookup.requireKnown(metadata, bucket, targets.get(i).version());
-            byPartition
-                    .computeIfAbsent(
-                            MetadataService.partitionOf(bucket, targets.get(i).key()), _ -> new ArrayList<>())
-                    .add(i);
+        for (DeleteTarget target : targets) {
+            ObjectLookup.requireKnown(metadata, bucket, target.version());
         }
         adopted.learn(bucket, targets.stream().map(DeleteTarget::key).distinct().toList());
         DeleteReply[] replies = new DeleteReply[targets.size()];
-        for (List<Integer> indexes : byPartition.values()) {
-            for (int from = 0; from < indexes.size(); from += DELETIONS_PER_COMMAND) {
-                List<Integer> batch = indexes.subList(from, Math.min(indexes.size(), from + DELETIONS_PER_COMMAND));
-                List<DeleteReply> answered =
-                        deleteBatch(bucket, batch.stream().map(targets::get).toList());
-                for (int i = 0; i < batch.size(); i++) {
-                    replies[batch.get(i)] = answered.get(i);
-                }
-            }
-        }
-        return List.of(replies);
-    }
-
-    private List<DeleteReply> deleteBatch(Bucket bucket, List<DeleteTarget> targets) throws RequestException {
+        List<Integer> indexes = IntStream.range(0, targets.size()).boxed().toList();
         try {
-            return metadata.submit(
-                            bucket,
-                            targets.getFirst().key(),
-                            partition -> new ObjectCommand.DeleteObjects(
-                                    partition, targets, bucket.versioning(), bucket.owner()))
-                    .replies();
+            metadata.inBatches(
+                    bucket, indexes, i -> targets.get(i).key(), DELETIONS_PER_COMMAND, (partition, batch) -> {
+                        List<DeleteTarget> some =
+                                batch.stream().map(targets::get).toList();
+                        List<DeleteReply> answered = metadata.submitIn(
+                                        bucket,
+                                        partition,
+                                        ref -> new ObjectCommand.DeleteObjects(
+                                                ref, some, bucket.versioning(), bucket.owner()))
+                                .replies();
+                        for (int i = 0; i < batch.size(); i++) {
+                            replies[batch.get(i)] = answered.get(i);
+                        }
+                    });
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }
+        return List.of(replies);
     }
 
     /** Whether the cluster records that a legal hold was released, so that a version without that record never had a hold. */

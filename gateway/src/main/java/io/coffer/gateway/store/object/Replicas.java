@@ -9,6 +9,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.GetUsage;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
@@ -31,10 +32,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -286,45 +284,38 @@ public final class Replicas {
     public void note(Bucket bucket, List<ReplicaCommand.VersionReceipt> receipts, List<SourceEntry> skipped)
             throws RequestException {
         try {
-            for (List<ReplicaCommand.VersionReceipt> some :
-                    batches(bucket, receipts, ReplicaCommand.VersionReceipt::key)) {
-                metadata.submit(
-                        bucket,
-                        some.getFirst().key(),
-                        partition -> new ReplicaCommand.NoteReceipts(partition, some, List.of()));
-            }
-            for (List<SourceEntry> some : batches(bucket, skipped, SourceEntry::key)) {
-                metadata.submit(
-                        bucket,
-                        some.getFirst().key(),
-                        partition -> new ReplicaCommand.NoteReceipts(partition, List.of(), some));
-            }
+            metadata.inBatches(
+                    bucket,
+                    receipts,
+                    ReplicaCommand.VersionReceipt::key,
+                    NOTES_PER_COMMAND,
+                    (partition, some) -> metadata.submitIn(
+                            bucket, partition, ref -> new ReplicaCommand.NoteReceipts(ref, some, List.of())));
+            metadata.inBatches(
+                    bucket,
+                    skipped,
+                    SourceEntry::key,
+                    NOTES_PER_COMMAND,
+                    (partition, some) -> metadata.submitIn(
+                            bucket, partition, ref -> new ReplicaCommand.NoteReceipts(ref, List.of(), some)));
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }
-    }
-
-    private static <T> List<List<T>> batches(Bucket bucket, List<T> items, Function<T, String> key) {
-        return items.stream()
-                .collect(Collectors.groupingBy(item -> MetadataService.partitionOf(bucket, key.apply(item))))
-                .values()
-                .stream()
-                .flatMap(all -> all.stream().gather(Gatherers.windowFixed(NOTES_PER_COMMAND)))
-                .toList();
     }
 
     /** For each entry of an adopted store that the bucket has seen, its value in {@link FindSeen.Seen}. */
     public Map<SourceEntry, Long> seen(Bucket bucket, List<SourceEntry> entries) throws RequestException {
         Map<SourceEntry, Long> seen = new HashMap<>();
         try {
-            for (List<SourceEntry> some : batches(bucket, entries, SourceEntry::key)) {
-                List<Long> versions = metadata.query(
-                                bucket, some.getFirst().key(), _ -> new FindSeen(bucket.id(), some))
+            metadata.inBatches(bucket, entries, SourceEntry::key, NOTES_PER_COMMAND, (partition, some) -> {
+                List<Long> versions = metadata.query(partition.group(), new FindSeen(bucket.id(), some))
                         .versions();
+                // That query names no partition. Its answer counts if the group still has the partition afterwards.
+                metadata.query(partition.group(), new GetUsage(MetadataService.ref(bucket, partition)));
                 IntStream.range(0, some.size())
                         .filter(i -> versions.get(i) != FindSeen.Seen.UNSEEN)
                         .forEach(i -> seen.put(some.get(i), versions.get(i)));
-            }
+            });
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }

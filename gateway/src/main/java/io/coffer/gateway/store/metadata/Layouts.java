@@ -1,0 +1,45 @@
+package io.coffer.gateway.store.metadata;
+
+import io.coffer.common.cache.BoundedCache;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.gateway.core.cache.Caches;
+import java.util.List;
+
+/**
+ * Remembers the partitions of the buckets that were found split, so that a split costs a gateway one lookup, however many requests still have the
+ * earlier partitions. Thread-safe.
+ */
+final class Layouts {
+    private final BoundedCache<BucketId, List<Partition>> known = BoundedCache.ofEntries(Caches.bucketCapacity());
+
+    /** The bucket, with the partitions that are remembered if those are newer than its own. */
+    Bucket newest(Bucket bucket) {
+        List<Partition> partitions = known.get(bucket.id());
+        return partitions != null && isNewer(partitions, bucket.partitions())
+                ? bucket.withPartitions(partitions)
+                : bucket;
+    }
+
+    /** Takes the partitions that were read after a refusal. They replace the refused ones in any case, because a restore can turn time back. */
+    void replace(Bucket refused, List<Partition> found) {
+        known.merge(
+                refused.id(),
+                found,
+                (kept, given) -> isNewer(kept, given) && !kept.equals(refused.partitions()) ? kept : given);
+    }
+
+    /** Every split raises the sum of the epochs. */
+    static boolean isNewer(List<Partition> one, List<Partition> other) {
+        return epochs(one) > epochs(other);
+    }
+
+    private static long epochs(List<Partition> partitions) {
+        long sum = 0;
+        for (Partition partition : partitions) {
+            sum += partition.epoch();
+        }
+        return sum;
+    }
+}
