@@ -75,6 +75,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.object.BucketService;
 import io.coffer.gateway.store.object.ObjectService;
+import io.coffer.gateway.store.object.SealRenewals;
 import io.coffer.gateway.store.tier.ClassCatalog;
 import java.util.ArrayList;
 import java.util.List;
@@ -204,14 +205,17 @@ public final class OperationCatalog {
         offer(new ListParts(metadata, objects, buckets, expiry), "");
         offer(new ListMultipartUploads(metadata, buckets, objects.list()), "");
 
-        offer(new RenameObject(objects, buckets, parts.access()), "in every bucket; both keys in one partition");
+        SealRenewals seals = (key, context) -> encryption.renewer(key, context);
+        offer(
+                new RenameObject(objects, buckets, parts.access(), seals),
+                "in every bucket; not atomic [between partitions](../concepts/guarantees.md#renames-between-partitions)");
         extend(
                 new AppendObject(objects, buckets, described, expiry),
                 "Kontenum, Wasabi: appends the body to the object, or creates it; a repeated request appends again, unless"
                         + " `x-amz-write-offset-bytes`, Ceph's parameter `position` or `If-Match` fixes the position; see [dialects](dialects.md#appends)");
 
         extend(
-                new ComposeObject(objects, buckets, described, parts.access(), expiry),
+                new ComposeObject(objects, buckets, described, parts.access(), expiry, seals),
                 "Kontenum, Wasabi: creates an object from up to 1,000 others of the bucket, which the body names in order:"
                         + " `<ComposeRequest><Component><Name>key</Name></Component>…</ComposeRequest>`, each with an optional `<ETag>` or `<VersionId>`;"
                         + " all must have the same encryption, which cannot be SSE-C");

@@ -9,6 +9,7 @@ import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.encryption.RenewSeals;
 import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.TransferCommand;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.split.SplitCommand;
@@ -174,6 +175,8 @@ final class MetadataSpace {
                     UsageCommand.RecordTraffic _,
                     RewriteCommand.ReplaceRuns _,
                     ReplicaCommand.PutReplica _,
+                    TransferCommand.ReceiveRename _,
+                    TransferCommand.ReceiveCompose _,
                     BucketCommand.CreateBucket _ -> true;
             case BucketCommand.SetBucketDocument document -> document.content() != null;
             // The cluster's own figures and an operator's commands are few, and a full store must start.

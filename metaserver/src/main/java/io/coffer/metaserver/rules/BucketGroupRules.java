@@ -13,6 +13,7 @@ import io.coffer.common.metadata.change.ChangeCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.encryption.RenewSeals;
 import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.TransferCommand;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.SetAllowance;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
@@ -34,6 +35,7 @@ import io.coffer.metaserver.state.object.ContentRules;
 import io.coffer.metaserver.state.object.ObjectRules;
 import io.coffer.metaserver.state.object.ReplicaRules;
 import io.coffer.metaserver.state.object.TierRules;
+import io.coffer.metaserver.state.object.TransferRules;
 import io.coffer.metaserver.state.quota.AllowanceRules;
 import io.coffer.metaserver.state.reclaim.ReclaimRules;
 import io.coffer.metaserver.state.rewrite.RewriteRules;
@@ -50,6 +52,7 @@ public final class BucketGroupRules implements GroupRules {
     private final UploadRules uploads;
     private final ReclaimRules reclaim;
     private final ReplicaRules replicas;
+    private final TransferRules transfers;
     private final SplitRules splits;
 
     /** @param self the group whose rules these are: the owner of the extents it is the first to commit */
@@ -59,6 +62,7 @@ public final class BucketGroupRules implements GroupRules {
         objects = new ObjectRules(contents);
         uploads = new UploadRules(contents);
         splits = new SplitRules(self, contents);
+        transfers = new TransferRules(contents, UploadRules::assembleReplica);
         reclaim = new ReclaimRules(contents);
         replicas = new ReplicaRules(contents, UploadRules::assembleReplica);
     }
@@ -68,7 +72,7 @@ public final class BucketGroupRules implements GroupRules {
         SplitRules.requireServing(tx, command);
         PartitionRef grown = mayGrow(command);
         StoredPartition stored = grown == null ? null : tx.partition(BucketRows.PARTITIONS, grown.partition());
-        if (stored == null || stored.settings().quotas().isEmpty()) {
+        if (stored == null || stored.settings().quotas().isEmpty() || isUncharged(tx, stored, command)) {
             return dispatch(tx, stamp, command);
         }
         PartitionId partition = stored.partition().id();
@@ -79,6 +83,20 @@ public final class BucketGroupRules implements GroupRules {
                 stored.settings().quotas(),
                 Usage.of(tx, partition).quantity().above(before));
         return reply;
+    }
+
+    /** A rename between partitions needs no room for what it frees in the other one, whose group does not get that room back either. */
+    private static boolean isUncharged(Transaction tx, StoredPartition stored, Command<?> command) {
+        return switch (command) {
+            case TransferCommand.ReceiveRename c ->
+                c.source() != null
+                        && TransferCommand.ReceiveRename.freesSource(
+                                c.source(),
+                                stored.settings().versioning(c.rename().versioning()));
+            case UploadCommand.CreateUpload c -> c.attributes().headers().containsKey(TransferCommand.UNCHARGED_HEADER);
+            case UploadCommand.PutPart c -> UploadRules.isUncharged(tx, c);
+            default -> false;
+        };
     }
 
     /** The partition whose use a command can raise; null if it can raise none. */
@@ -102,6 +120,8 @@ public final class BucketGroupRules implements GroupRules {
                     case UploadCommand.CompleteUpload _, UploadCommand.AbortUpload _ -> null;
                 };
             case ReplicaCommand.PutReplica c -> c.partition();
+            case TransferCommand.ReceiveRename c -> c.rename().partition();
+            case TransferCommand.ReceiveCompose c -> c.compose().partition();
             default -> null;
         };
     }
@@ -120,6 +140,7 @@ public final class BucketGroupRules implements GroupRules {
             case ChangeCommand.SetSubscriptions c -> PartitionRules.subscribe(tx, stamp, c);
             case ChangeCommand<?> c -> ChangeRules.apply(tx, stamp, c);
             case ReplicaCommand<?> c -> replicas.apply(tx, stamp, c);
+            case TransferCommand<?> c -> transfers.apply(tx, stamp, c);
             case SplitCommand c -> splits.apply(tx, stamp, c);
             case ReclaimCommand<?> c -> reclaim.apply(tx, stamp, c);
             default -> throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a command of a bucket group");

@@ -46,7 +46,6 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
-import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.rewrite.FindRuns;
 import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.rewrite.Revisit;
@@ -339,7 +338,7 @@ class LockedVersionsSeededTest {
         all.put(ReplaceStandIn.class, this::anyReplacement);
         BookkeepingCommands.all(() -> random).forEach((type, command) -> all.put(type, command::get));
         RandomRecords.leaves(TierCommand.class).forEach(type -> all.put(type, () -> anyTierCommand(type)));
-        RandomRecords.leaves(ReplicaCommand.class)
+        ReplicaCommands.types()
                 .forEach(type -> all.putIfAbsent(type, () -> {
                     Locked at = aim();
                     return at == null ? anyPut() : ReplicaCommands.at(group, random, type, at.key(), at.version());

@@ -1,29 +1,79 @@
 package io.coffer.metaserver.rules;
 
 import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.BucketGroupCommand;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.ComposeSource;
 import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectCondition;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.Provenance;
+import io.coffer.common.metadata.object.TransferCommand;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.replica.ReplicaCommand;
+import io.coffer.common.metadata.wire.RandomRecords;
 import io.coffer.metaserver.machine.TestGroup;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
-/** The commands of replication and adoption, aimed at a version. */
+/** The commands of replication, adoption and transfers between partitions, aimed at a version. */
 final class ReplicaCommands {
     private ReplicaCommands() {}
 
+    static Stream<Class<?>> types() {
+        return Stream.of(ReplicaCommand.class, TransferCommand.class)
+                .flatMap(kind -> RandomRecords.leaves(kind).stream());
+    }
+
+    /** Each takes the version away from its key, or puts another in its place. */
+    private static TransferCommand<?> transfer(TestGroup group, Class<?> type, ObjectVersion found) {
+        ObjectCommand.RenameObject rename = new ObjectCommand.RenameObject(
+                TestGroup.PARTITION,
+                found.key(),
+                found.version(),
+                ObjectCondition.NONE,
+                found.key(),
+                ObjectCondition.NONE,
+                Versioning.UNVERSIONED,
+                TestGroup.OWNER,
+                null);
+        if (type == TransferCommand.FinishRename.class) {
+            return new TransferCommand.FinishRename(rename);
+        }
+        Payload payload = new Payload.Extents(List.of(group.extent(found.size())));
+        if (type == TransferCommand.ReceiveRename.class) {
+            return new TransferCommand.ReceiveRename(rename, found.withContent(0, null), payload);
+        }
+        ComposeSource source = new ComposeSource(found.key(), new VersionSelector.Exact(found.version()), "");
+        return new TransferCommand.ReceiveCompose(
+                new ObjectCommand.ComposeObject(
+                        TestGroup.PARTITION,
+                        found.key(),
+                        TestGroup.OWNER,
+                        List.of(source),
+                        ObjectAttributes.EMPTY,
+                        WriteCondition.NONE,
+                        Versioning.UNVERSIONED),
+                List.of(found),
+                payload);
+    }
+
     /** The replica has the version's id or a later one, no lock, and stamps that win. */
-    static ReplicaCommand<?> at(
+    static BucketGroupCommand<?> at(
             TestGroup group, SplittableRandom random, Class<?> type, String key, VersionSelector version)
             throws RefusedException {
         ObjectVersion found = group.get(key, version, Window.NONE).version();
+        if (TransferCommand.class.isAssignableFrom(type)) {
+            return transfer(group, type, found);
+        }
         if (type == ReplicaCommand.DropAbsent.class) {
             return new ReplicaCommand.DropAbsent(TestGroup.PARTITION, key, found.version());
         }

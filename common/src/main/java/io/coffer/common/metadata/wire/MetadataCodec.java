@@ -63,8 +63,10 @@ import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.ObjectsPage;
 import io.coffer.common.metadata.object.PurgedReply;
 import io.coffer.common.metadata.object.PutReply;
+import io.coffer.common.metadata.object.RenamedReply;
 import io.coffer.common.metadata.object.RunsReply;
 import io.coffer.common.metadata.object.SnapshotQuery;
+import io.coffer.common.metadata.object.TransferCommand;
 import io.coffer.common.metadata.object.VersionsPage;
 import io.coffer.common.metadata.quota.AllowancesReply;
 import io.coffer.common.metadata.quota.GetAllowances;
@@ -224,6 +226,10 @@ public final class MetadataCodec {
             case REPLACE_RUNS -> RewriteCommand.ReplaceRuns.fromMessage(m.getReplaceRuns());
             case QUEUE_REVISIT -> RewriteCommand.QueueRevisit.fromMessage(m.getQueueRevisit());
             case FINISH_REVISIT -> new RewriteCommand.FinishRevisit(Revisit.fromMessage(m.getFinishRevisit()));
+            case RECEIVE_RENAME -> TransferCommand.ReceiveRename.fromMessage(m.getReceiveRename());
+            case FINISH_RENAME ->
+                new TransferCommand.FinishRename(ObjectCommand.RenameObject.fromMessage(m.getFinishRename()));
+            case RECEIVE_COMPOSE -> TransferCommand.ReceiveCompose.fromMessage(m.getReceiveCompose());
             case BEGIN_CUT -> SplitCommand.BeginCut.fromMessage(m.getBeginCut());
             case COUNT_CUT -> new SplitCommand.CountCut(m.getCountCut().getRows());
             case CANCEL_CUT -> new SplitCommand.CancelCut();
@@ -421,6 +427,7 @@ public final class MetadataCodec {
             case FOUND_RUNS -> FoundRuns.fromMessage(m.getFoundRuns());
             case REVISITS -> RevisitsReply.fromMessage(m.getRevisits());
             case RESTORES -> RestoresReply.fromMessage(m.getRestores());
+            case RENAMED -> RenamedReply.fromMessage(m.getRenamed());
             case SPLIT_STATE -> SplitState.fromMessage(m.getSplitState());
             case FORK -> Fork.fromMessage(m.getFork());
             case SPLIT_STATUS -> SplitStatus.fromMessage(m.getSplitStatus());

@@ -20,12 +20,14 @@ import io.coffer.gateway.store.object.CopyEncryption;
 import io.coffer.gateway.store.object.WriteEncryption;
 import io.coffer.gateway.store.payload.DataKeys;
 import io.coffer.gateway.store.payload.DataSeal;
+import io.coffer.gateway.store.payload.SealRenewer;
 import io.coffer.gateway.store.payload.WrappingKey;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,6 +149,11 @@ public final class ObjectEncryption {
             requireServes(keys.kept(encryption.key()), bucket);
         }
         return new DataKeys(name -> keys.wrapping(name, encryption.context()));
+    }
+
+    /** Wraps data keys with the newest version of their key. */
+    public SealRenewer renewer(UUID key, String context) throws RequestException {
+        return new SealRenewer(new DataKeys(name -> keys.wrapping(name, context)), keys.newest(key, context), random);
     }
 
     /** The name by which another cluster may know the counterpart of a key: its alias if it has one. */

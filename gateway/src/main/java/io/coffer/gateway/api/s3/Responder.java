@@ -155,6 +155,10 @@ final class Responder {
 
     /** The document without its XML declaration, which was sent with the first bytes. */
     private static ByteBuffer afterPrologue(S3Response made) {
+        if (made.content() instanceof Content.Empty) {
+            // SDKs take a body of status 200 that is not a whole document for a failure.
+            return StandardCharsets.US_ASCII.encode("<Result/>");
+        }
         if (!(made.content() instanceof Content.Xml(ByteBuffer document))) {
             throw new IllegalStateException("a slow answer must be a document");
         }

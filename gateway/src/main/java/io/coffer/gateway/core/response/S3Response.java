@@ -46,6 +46,11 @@ public record S3Response(
         return new S3Response(status, headers, new Content.Xml(document));
     }
 
+    /** A response whose making may take long, and of which no header is known before. */
+    public static S3Response slow(SlowDocument document) {
+        return new S3Response(200, Headers.EMPTY, new Content.Slow(document));
+    }
+
     /** A body. */
     public sealed interface Content {
         record Empty() implements Content {}
@@ -60,7 +65,8 @@ public record S3Response(
 
         /**
          * An XML document whose making takes long (CompleteMultipartUpload, CopyObject): the head goes out with 200 and white
-         * space at intervals, unless the document is there within the first interval; an error is then sent as a document.
+         * space at intervals, unless the document is there within the first interval; an error is then sent as a document,
+         * and a response without a body as an empty element.
          */
         record Slow(SlowDocument document) implements Content {}
     }

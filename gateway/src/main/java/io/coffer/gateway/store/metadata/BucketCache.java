@@ -134,7 +134,9 @@ public final class BucketCache {
         long now = clock.millis();
         long age = now - last.askedMillis;
         // A negative age is a clock that was set back; then nothing is known of the age.
-        return (age >= 0 && age < MAX_AGE_MILLIS) || watch.confirms(folded, last.mark, now) ? metadata.newest(last.bucket) : null;
+        return (age >= 0 && age < MAX_AGE_MILLIS) || watch.confirms(folded, last.mark, now)
+                ? metadata.newest(last.bucket)
+                : null;
     }
 
     /** The job that confirms the cached buckets. */

@@ -63,6 +63,9 @@ import org.slf4j.LoggerFactory;
 public final class MetadataService implements SystemGroupCalls<RequestException>, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataService.class);
 
+    /** How often a caller with a loop of its own follows partitions that have changed. {@link #following} needs no such limit. */
+    public static final int MAX_REROUTES = 4;
+
     /** How often a call that was turned away is repeated: load that stays after that must fall, and only clients can do that. */
     private static final int MAX_OVERLOADED_REPEATS = 3;
 

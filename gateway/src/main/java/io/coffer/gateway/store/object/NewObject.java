@@ -2,9 +2,13 @@ package io.coffer.gateway.store.object;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.object.ComposeSource;
 import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.core.switches.Switches;
+import java.util.List;
 
 /**
  * Everything that a write says about an object besides its bytes.
@@ -23,5 +27,10 @@ public record NewObject(
         Switches switches) {
     public NewObject {
         attributes = attributes.withEncryption(encryption.encryption());
+    }
+
+    ObjectCommand.ComposeObject composedOf(PartitionRef partition, List<ComposeSource> sources) {
+        return new ObjectCommand.ComposeObject(
+                partition, key, owner, sources, attributes, condition, bucket.versioning());
     }
 }

@@ -7,6 +7,8 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.RenameConditions;
+import io.coffer.gateway.core.header.RenameSource;
 import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.core.header.WriteConditions;
 import io.coffer.gateway.store.metadata.Refusals;
@@ -36,6 +38,25 @@ public final class ObjectErrors {
         return switch (refused.refusal()) {
             case PRECONDITION_FAILED -> WriteConditions.failed(condition);
             default -> refused(refused, key, VersionSelector.LATEST);
+        };
+    }
+
+    static RequestException refused(RefusedException refused, Rename rename) {
+        return switch (refused.refusal()) {
+            case PRECONDITION_FAILED -> WriteConditions.failed(RenameConditions.named(rename.condition()));
+            case SOURCE_CONDITION_FAILED ->
+                WriteConditions.failed(RenameSource.HEADER + "-" + RenameConditions.named(rename.sourceCondition()));
+            default -> refused(refused, rename.source(), VersionSelector.LATEST);
+        };
+    }
+
+    static RequestException refusedComposition(RefusedException refused, NewObject object) {
+        RequestException error = refused(refused, object.key(), object.condition());
+        return switch (refused.refusal()) {
+            // The detail names the source. Without one, the refusal is about the new object's condition.
+            case NO_SUCH_KEY, NO_SUCH_VERSION, SOURCE_CONDITION_FAILED ->
+                refused.detail().isEmpty() ? error : error.with("Key", refused.detail());
+            default -> error;
         };
     }
 

@@ -3,7 +3,10 @@ package io.coffer.gateway.store.object;
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.ComposeSource;
 import io.coffer.common.metadata.object.DataRun;
@@ -23,8 +26,6 @@ import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.header.RenameConditions;
-import io.coffer.gateway.core.header.RenameSource;
 import io.coffer.gateway.core.header.WriteConditions;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -32,6 +33,8 @@ import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.payload.DataKeys;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -59,6 +62,7 @@ public final class ObjectService {
     private final AdoptedVersions adopted = new AdoptedVersions();
     private final Replicas replicas;
     private final StoredVersions versions;
+    private final Transfers transfers;
 
     /** @param random a source for the calling thread */
     public ObjectService(
@@ -74,6 +78,7 @@ public final class ObjectService {
         this.uploads = new MultipartUploads(metadata, lookup, ingest, copies, checksums, random);
         this.replicas = new Replicas(metadata, ingest, uploads);
         this.versions = new StoredVersions(metadata, reader);
+        this.transfers = new Transfers(metadata, lookup, new Shipments(metadata, reader, writer, versions, random));
     }
 
     /** Finds versions, parts and uploads without the checks of {@link #get}. */
@@ -97,6 +102,10 @@ public final class ObjectService {
 
     public StoredVersions versions() {
         return versions;
+    }
+
+    public Transfers transfers() {
+        return transfers;
     }
 
     public MultipartUploads uploads() {
@@ -253,80 +262,57 @@ public final class ObjectService {
     }
 
     /**
-     * A composition or a rename is one command, so its keys must be in one partition; otherwise the error is NotImplemented. Both calls check
-     * this; a front end may check earlier.
+     * Concatenates objects of the bucket into a new one, atomically and without copying their bytes.
+     *
+     * @return empty if the keys are in several partitions, so that {@link #transfers} has to do it
      */
-    public static void requireSamePartition(Bucket bucket, String key, String other) throws RequestException {
-        if (!MetadataService.partitionOf(bucket, key).equals(MetadataService.partitionOf(bucket, other))) {
-            throw new RequestException(
-                            RequestError.NOT_IMPLEMENTED,
-                            "Both keys must be in one partition of the bucket; CopyObject copies between partitions")
-                    .with("Key", other);
-        }
-    }
-
-    /** Concatenates objects of the bucket into a new one, atomically and without copying their bytes. */
-    public CompleteReply compose(NewObject object, List<ComposeSource> sources) throws RequestException {
+    public Optional<CompleteReply> compose(NewObject object, List<ComposeSource> sources) throws RequestException {
         Bucket bucket = object.bucket();
-        String key = object.key();
         for (ComposeSource source : sources) {
             ObjectLookup.requireKnown(metadata, bucket, source.version());
-            requireSamePartition(bucket, key, source.key());
             lookup.fetch(bucket, source.key(), source.version());
         }
-        adopted.learn(bucket, List.of(key));
+        adopted.learn(bucket, List.of(object.key()));
         try {
-            return metadata.submit(
+            return inOnePartition(
                     bucket,
-                    key,
-                    partition -> new ObjectCommand.ComposeObject(
-                            partition,
-                            key,
-                            object.owner(),
-                            sources,
-                            object.attributes(),
-                            object.condition(),
-                            bucket.versioning()));
+                    object.key(),
+                    sources.stream().map(ComposeSource::key).toList(),
+                    partition -> object.composedOf(partition, sources));
         } catch (RefusedException e) {
-            RequestException error = ObjectErrors.refused(e, key, object.condition());
-            throw switch (e.refusal()) {
-                // The detail names the source. Without one, the refusal is about the new object's condition.
-                case NO_SUCH_KEY, NO_SUCH_VERSION, SOURCE_CONDITION_FAILED ->
-                    e.detail().isEmpty() ? error : error.with("Key", e.detail());
-                default -> error;
-            };
+            throw ObjectErrors.refusedComposition(e, object);
         }
     }
 
-    /** Moves an object atomically. With versioning, the new key gets a version and the old key a delete marker. */
-    public PutReply rename(Rename rename) throws RequestException {
+    /**
+     * Moves an object atomically. With versioning, the new key gets a version and the old key a delete marker.
+     *
+     * @return empty if the keys are in two partitions, so that {@link #transfers} has to do it
+     */
+    public Optional<PutReply> rename(Rename rename) throws RequestException {
         Bucket bucket = rename.bucket();
-        requireSamePartition(bucket, rename.key(), rename.source());
         lookup.fetch(bucket, rename.source(), VersionSelector.LATEST);
         adopted.learn(bucket, List.of(rename.key()));
         try {
-            return metadata.submit(
+            return inOnePartition(
                     bucket,
                     rename.key(),
-                    partition -> new ObjectCommand.RenameObject(
-                            partition,
-                            rename.source(),
-                            rename.version(),
-                            rename.sourceCondition(),
-                            rename.key(),
-                            rename.condition(),
-                            bucket.versioning(),
-                            bucket.owner(),
-                            rename.token()));
+                    List.of(rename.source()),
+                    partition -> rename.command(partition, rename.version()));
         } catch (RefusedException e) {
-            throw switch (e.refusal()) {
-                case PRECONDITION_FAILED -> WriteConditions.failed(RenameConditions.named(rename.condition()));
-                case SOURCE_CONDITION_FAILED ->
-                    WriteConditions.failed(
-                            RenameSource.HEADER + "-" + RenameConditions.named(rename.sourceCondition()));
-                default -> ObjectErrors.refused(e, rename.source(), VersionSelector.LATEST);
-            };
+            throw ObjectErrors.refused(e, rename);
         }
+    }
+
+    private <R extends Reply> Optional<R> inOnePartition(
+            Bucket bucket, String key, List<String> others, Function<PartitionRef, ObjectCommand<R>> command)
+            throws RefusedException, RequestException {
+        return metadata.following(bucket, now -> {
+            Partition partition = MetadataService.partitionOf(now, key);
+            return others.stream().allMatch(partition::contains)
+                    ? Optional.of(metadata.submitIn(now, partition, command))
+                    : Optional.empty();
+        });
     }
 
     /** Changes the tags, the ACL or the lock of a version without making a new one. A delete marker counts as missing. */

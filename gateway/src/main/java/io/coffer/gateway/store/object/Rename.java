@@ -2,7 +2,9 @@ package io.coffer.gateway.store.object;
 
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.object.ClientToken;
+import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectCondition;
 import org.jspecify.annotations.Nullable;
 
@@ -19,4 +21,17 @@ public record Rename(
         ObjectCondition sourceCondition,
         String key,
         ObjectCondition condition,
-        @Nullable ClientToken token) {}
+        @Nullable ClientToken token) {
+    ObjectCommand.RenameObject command(PartitionRef partition, @Nullable VersionId sourceVersion) {
+        return new ObjectCommand.RenameObject(
+                partition,
+                source,
+                sourceVersion,
+                sourceCondition,
+                key,
+                condition,
+                bucket.versioning(),
+                bucket.owner(),
+                token);
+    }
+}

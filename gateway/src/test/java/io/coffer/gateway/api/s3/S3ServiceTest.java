@@ -4,6 +4,7 @@ import static io.coffer.gateway.api.s3.PipelineFixture.anonymous;
 import static io.coffer.gateway.api.s3.PipelineFixture.mine;
 import static io.coffer.gateway.api.s3.PipelineFixture.signed;
 import static io.coffer.gateway.api.s3.PipelineFixture.theirs;
+import static io.coffer.gateway.core.response.S3Response.slow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -532,6 +533,14 @@ final class S3ServiceTest {
         assertThat(exchange.text()).matches("<\\?xml version=\"1.0\" encoding=\"UTF-8\"\\?>\n +<A/>");
         assertThat(exchange.finished()).isTrue();
 
+        FakeExchange empty = signed(mine(), "PUT", "/mine/k");
+        put.script = request -> slow(() -> {
+            Awaitility.await().until(() -> empty.flushes() > 1);
+            return S3Response.empty(200, Headers.EMPTY);
+        });
+        run(empty);
+        assertThat(empty.text()).endsWith(" <Result/>");
+
         FakeExchange failing = signed(mine(), "PUT", "/mine/k");
         put.script = request -> slow(() -> {
             Awaitility.await().until(() -> failing.flushes() > 1);
@@ -544,10 +553,6 @@ final class S3ServiceTest {
                 .as("it failed all the same")
                 .isEqualTo(400);
         assertThat(failing.text().indexOf("<?xml")).isEqualTo(failing.text().lastIndexOf("<?xml"));
-    }
-
-    private static S3Response slow(S3Response.SlowDocument document) {
-        return new S3Response(200, Headers.EMPTY, new S3Response.Content.Slow(document));
     }
 
     private static ByteBuffer document(String text) {

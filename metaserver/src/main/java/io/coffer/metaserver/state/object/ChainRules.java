@@ -51,6 +51,15 @@ public final class ChainRules {
         return builder.end == 0 ? Content.EMPTY : builder.build(parts);
     }
 
+    /** Content that has just arrived, as a chain of one piece that counts as so many parts. */
+    static Content of(PartitionScope scope, Content content, long length, int parts) {
+        return length == 0
+                ? content
+                : new Builder(scope, scope.stamp().tick(), 0)
+                        .add(content, length)
+                        .build(parts);
+    }
+
     private static Builder from(PartitionScope scope, Content content) throws RefusedException {
         return content instanceof Content.Chain chain && pieceBehind(scope.tx(), chain) == null
                 ? new Builder(scope, chain.id(), chain.length())

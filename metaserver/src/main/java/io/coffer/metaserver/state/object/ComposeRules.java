@@ -25,18 +25,31 @@ final class ComposeRules {
     private ComposeRules() {}
 
     static Reply compose(Transaction tx, Stamp stamp, ComposeObject c) throws RefusedException {
+        PartitionScope scope = enter(tx, stamp, c);
+        Sum sum = new Sum();
+        for (ComposeSource source : c.sources()) {
+            StoredVersion found = find(scope, source);
+            sum.add(source, found, ChainRules.parts(found), c.attributes().encryption());
+            Revisits.noteMove(scope, source.key(), c.key());
+        }
+        return add(scope, c, sum, () -> ChainRules.compose(scope, sum.sources, sum.parts));
+    }
+
+    /** Checks everything but the sources. */
+    static PartitionScope enter(Transaction tx, Stamp stamp, ComposeObject c) throws RefusedException {
         PartitionScope scope = PartitionScope.enter(tx, stamp, c.partition(), c.key());
         if (c.sources().isEmpty() || c.sources().size() > StateLimits.MAX_SOURCES) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, c.sources().size() + " sources");
         }
         LockRules.requirePossible(scope, c.attributes().lock());
+        Conditions.check(c.condition(), new KeyVersions(scope, c.key()).current());
+        return scope;
+    }
+
+    /** Makes the version of the new key. */
+    static Reply add(PartitionScope scope, ComposeObject c, Sum sum, ContentRules.Maker content)
+            throws RefusedException {
         KeyVersions versions = new KeyVersions(scope, c.key());
-        Conditions.check(c.condition(), versions.current());
-        Sum sum = new Sum();
-        for (ComposeSource source : c.sources()) {
-            sum.add(find(scope, source), c.attributes().encryption());
-            Revisits.noteMove(scope, source.key(), c.key());
-        }
         StoredVersion version = new StoredVersion(
                 versions.nextSequence(),
                 scope.versioning(c.versioning()) != Versioning.ENABLED,
@@ -47,7 +60,7 @@ final class ComposeRules {
                 0,
                 sum.checksum,
                 LockRules.ofNew(scope, c.attributes()),
-                ChainRules.compose(scope, sum.sources, sum.parts));
+                content.make());
         versions.add(version, ObjectChange.Kind.OBJECT_COPIED);
         return new CompleteReply(
                 version.id(),
@@ -58,21 +71,18 @@ final class ComposeRules {
                 version.checksum());
     }
 
-    private static StoredVersion find(PartitionScope scope, ComposeSource source) throws RefusedException {
+    static StoredVersion find(PartitionScope scope, ComposeSource source) throws RefusedException {
         scope.checkKey(source.key());
         StoredVersion version = new KeyVersions(scope, source.key()).find(source.version());
         if (version == null || version.deleteMarker()) {
             boolean latest = source.version() instanceof VersionSelector.Latest;
             throw new RefusedException(latest ? Refusal.NO_SUCH_KEY : Refusal.NO_SUCH_VERSION, source.key());
         }
-        if (!source.etag().isEmpty() && !source.etag().equals(version.etag())) {
-            throw new RefusedException(Refusal.SOURCE_CONDITION_FAILED, source.key());
-        }
         return version;
     }
 
     /** Accumulates the sources read so far. */
-    private static final class Sum {
+    static final class Sum {
         final List<StoredVersion> sources = new ArrayList<>();
         final List<String> etags = new ArrayList<>();
         long size;
@@ -81,7 +91,11 @@ final class ComposeRules {
         @Nullable
         StoredChecksum checksum;
 
-        void add(StoredVersion source, @Nullable Encryption encryption) throws RefusedException {
+        void add(ComposeSource named, StoredVersion source, int sourceParts, @Nullable Encryption encryption)
+                throws RefusedException {
+            if (!named.etag().isEmpty() && !named.etag().equals(source.etag())) {
+                throw new RefusedException(Refusal.SOURCE_CONDITION_FAILED, named.key());
+            }
             if (!Encryption.mayShare(source.attributes().encryption(), encryption)) {
                 throw new RefusedException(
                         Refusal.INVALID_APPEND, "An object is encrypted in another way than what is to be composed.");
@@ -89,7 +103,7 @@ final class ComposeRules {
             if (source.size() > StateLimits.MAX_OBJECT_BYTES - size) {
                 throw new RefusedException(Refusal.ENTITY_TOO_LARGE);
             }
-            parts += Math.max(1, ChainRules.parts(source));
+            parts += Math.max(1, sourceParts);
             if (parts > StateLimits.MAX_PARTS) {
                 throw new RefusedException(Refusal.TOO_MANY_PARTS);
             }

@@ -53,6 +53,12 @@ public final class ContentRules {
         this.self = self;
     }
 
+    /** Makes the content of a new version. It runs after the version has its sequence, because both take numbers from the group's clock. */
+    @FunctionalInterface
+    interface Maker {
+        Content make() throws RefusedException;
+    }
+
     /**
      * Takes over a command's payload.
      *

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.object;
 
+import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
@@ -16,6 +17,7 @@ import io.coffer.metaserver.state.bucket.Revisits;
 import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.ReleaseTask;
 import io.coffer.metaserver.store.Transaction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Renames an object: https://docs.aws.amazon.com/AmazonS3/latest/API/API_RenameObject.html. A rename is an atomic copy, which shares
@@ -30,32 +32,45 @@ final class RenameRules {
         if (c.source().equals(c.key())) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "a rename to the same key");
         }
-        ClientToken token = c.token();
-        StoredToken done = token == null ? null : tx.get(ObjectRows.CLIENT_TOKENS, row(token));
-        if (token != null && done != null) {
-            if (!done.fingerprint().equals(token.fingerprint())) {
-                throw new RefusedException(Refusal.TOKEN_REUSED);
-            }
+        StoredToken done = done(tx, c.token());
+        if (done != null) {
             return done.reply();
         }
-        PutReply reply = move(scope, c);
-        if (token != null) {
-            tx.put(ObjectRows.CLIENT_TOKENS, row(token), new StoredToken(token.fingerprint(), reply));
-            ReclaimQueue.add(
-                    tx,
-                    new ReleaseTask.ClientTokenRow(token.high(), token.low()),
-                    stamp.nowMillis() + StateLimits.TOKEN_WINDOW.toMillis());
-        }
+        StoredVersion source = require(scope, c, new KeyVersions(scope, c.source()).current());
+        PutReply reply = add(scope, c, source, () -> ContentRules.share(scope, source.sharedContent()));
+        Revisits.noteMove(scope, c.source(), c.key());
+        deleteSource(scope, c);
+        remember(scope, c.token(), reply, null);
         return reply;
+    }
+
+    /** The earlier rename with this token; null if there was none. TOKEN_REUSED. */
+    static @Nullable StoredToken done(Transaction tx, @Nullable ClientToken token) throws RefusedException {
+        StoredToken done = token == null ? null : tx.get(ObjectRows.CLIENT_TOKENS, row(token));
+        if (token != null && done != null && !done.fingerprint().equals(token.fingerprint())) {
+            throw new RefusedException(Refusal.TOKEN_REUSED);
+        }
+        return done;
+    }
+
+    static void remember(
+            PartitionScope scope, @Nullable ClientToken token, PutReply reply, @Nullable VersionId source) {
+        if (token != null) {
+            scope.tx().put(ObjectRows.CLIENT_TOKENS, row(token), new StoredToken(token.fingerprint(), reply, source));
+            ReclaimQueue.add(
+                    scope.tx(),
+                    new ReleaseTask.ClientTokenRow(token.high(), token.low()),
+                    scope.stamp().nowMillis() + StateLimits.TOKEN_WINDOW.toMillis());
+        }
     }
 
     private static byte[] row(ClientToken token) {
         return ObjectRows.clientToken(token.high(), token.low());
     }
 
-    private static PutReply move(PartitionScope scope, RenameObject c) throws RefusedException {
-        KeyVersions targets = new KeyVersions(scope, c.key());
-        StoredVersion source = new KeyVersions(scope, c.source()).current();
+    /** Returns the source if it exists and both conditions hold. */
+    static StoredVersion require(PartitionScope scope, RenameObject c, @Nullable StoredVersion source)
+            throws RefusedException {
         if (source == null) {
             throw new RefusedException(Refusal.NO_SUCH_KEY);
         }
@@ -65,13 +80,19 @@ final class RenameRules {
         if (!Conditions.hold(c.sourceCondition(), source)) {
             throw new RefusedException(Refusal.SOURCE_CONDITION_FAILED);
         }
-        if (!Conditions.hold(c.condition(), targets.current())) {
+        if (!Conditions.hold(c.condition(), new KeyVersions(scope, c.key()).current())) {
             throw new RefusedException(Refusal.PRECONDITION_FAILED);
         }
-        Versioning versioning = scope.versioning(c.versioning());
+        return source;
+    }
+
+    /** Makes the version of the new key. */
+    static PutReply add(PartitionScope scope, RenameObject c, StoredVersion source, ContentRules.Maker content)
+            throws RefusedException {
+        KeyVersions targets = new KeyVersions(scope, c.key());
         StoredVersion version = new StoredVersion(
                 targets.nextSequence(),
-                versioning != Versioning.ENABLED,
+                scope.versioning(c.versioning()) != Versioning.ENABLED,
                 false,
                 source.owner(),
                 source.etag(),
@@ -79,10 +100,13 @@ final class RenameRules {
                 source.parts(),
                 source.checksum(),
                 LockRules.ofNew(scope, source.attributes().withLock(VersionLock.NONE)),
-                ContentRules.share(scope, source.sharedContent()));
+                content.make());
         targets.add(version, ObjectChange.Kind.OBJECT_COPIED);
-        Revisits.noteMove(scope, c.source(), c.key());
-        DeleteRules.deleteCurrent(scope, new KeyVersions(scope, c.source()), versioning, c.owner(), false);
         return new PutReply(version.id(), version.nullVersion(), version.modifiedMillis());
+    }
+
+    static void deleteSource(PartitionScope scope, RenameObject c) throws RefusedException {
+        DeleteRules.deleteCurrent(
+                scope, new KeyVersions(scope, c.source()), scope.versioning(c.versioning()), c.owner(), false);
     }
 }

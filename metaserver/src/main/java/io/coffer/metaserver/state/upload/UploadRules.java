@@ -7,6 +7,7 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.object.TransferCommand;
 import io.coffer.common.metadata.upload.PartReply;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.upload.UploadCommand.AbortUpload;
@@ -150,6 +151,13 @@ public final class UploadRules {
         if (upload.parts() > 0) {
             ReclaimQueue.add(tx, new ReleaseTask.UploadParts(id), stamp.nowMillis());
         }
+    }
+
+    /** Whether a part belongs to an upload that needs no room from quotas. */
+    public static boolean isUncharged(Transaction tx, PutPart c) {
+        StoredUpload upload =
+                tx.get(UploadRows.UPLOADS, UploadRows.upload(c.partition().bucket(), Keys.utf8(c.key()), c.upload()));
+        return upload != null && upload.attributes().headers().containsKey(TransferCommand.UNCHARGED_HEADER);
     }
 
     static byte[] row(PartitionScope scope, String key, UploadId upload) {

@@ -30,12 +30,17 @@ import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.ComposeRequest;
 import io.coffer.gateway.store.object.NewObject;
 import io.coffer.gateway.store.object.ObjectService;
+import io.coffer.gateway.store.object.SealRenewals;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
-/** Concatenates objects of a bucket into a new one without copying their bytes: {@code PUT ?compose} of the Kontenum and Wasabi dialect. */
+/**
+ * Concatenates objects of a bucket into a new one: {@code PUT ?compose} of the Kontenum and Wasabi dialect. Only the bytes of sources in other
+ * partitions are copied, and the response can then begin before the composition ends.
+ */
 public final class ComposeObject implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "ComposeObject",
@@ -50,14 +55,21 @@ public final class ComposeObject implements Operation {
     private final Buckets buckets;
     private final NewObjects described;
     private final AccessCheck access;
+    private final SealRenewals seals;
     private final ExpiryHeaders expiry;
 
     public ComposeObject(
-            ObjectService objects, Buckets buckets, NewObjects described, AccessCheck access, ExpiryHeaders expiry) {
+            ObjectService objects,
+            Buckets buckets,
+            NewObjects described,
+            AccessCheck access,
+            ExpiryHeaders expiry,
+            SealRenewals seals) {
         this.objects = objects;
         this.buckets = buckets;
         this.described = described;
         this.access = access;
+        this.seals = seals;
         this.expiry = expiry;
     }
 
@@ -69,7 +81,6 @@ public final class ComposeObject implements Operation {
     @Override
     public S3Response handle(Request request) throws RequestException, IOException {
         Headers headers = request.headers();
-        String key = request.key();
         PlainWrites.check(request);
         UnofferedHeaders.refuse(headers);
         ObjectAttributes plain = request.write().attributes();
@@ -81,16 +92,27 @@ public final class ComposeObject implements Operation {
         for (ComposeRequest.Component component : document.components()) {
             sources.add(source(request, bucket, component));
         }
-        CompleteReply reply = objects.compose(object, sources);
+        Optional<CompleteReply> reply = objects.compose(object, sources);
+        return reply.isPresent()
+                ? response(object, reply.get())
+                : S3Response.slow(() -> response(object, objects.transfers().compose(object, sources, seals)));
+    }
+
+    private S3Response response(NewObject object, CompleteReply reply) throws RequestException {
         Headers.Builder response = Appends.response(reply, object.encryption());
-        expiry.ofObject(bucket, key, reply.size(), plain.tags(), reply.modifiedMillis(), response);
+        expiry.ofObject(
+                object.bucket(),
+                object.key(),
+                reply.size(),
+                object.attributes().tags(),
+                reply.modifiedMillis(),
+                response);
         return S3Response.empty(200, response.build());
     }
 
     private ComposeSource source(Request request, Bucket bucket, ComposeRequest.Component component)
             throws RequestException {
         Keys.check(component.name());
-        ObjectService.requireSamePartition(bucket, request.key(), component.name());
         Permit permit = access.require(new AccessQuestion(
                 request,
                 component.versionId() == null ? READ : READ_VERSION,

@@ -28,6 +28,7 @@ import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.object.Rename;
+import io.coffer.gateway.store.object.SealRenewals;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves an object to another key of its bucket, atomically and without copying its bytes. Amazon offers this only for directory buckets; here it
- * works in every bucket.
+ * works in every bucket. Between partitions the bytes move, so the response can begin before the rename ends.
  */
 public final class RenameObject implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
@@ -52,11 +53,13 @@ public final class RenameObject implements Operation {
     private final ObjectService objects;
     private final Buckets buckets;
     private final AccessCheck access;
+    private final SealRenewals seals;
 
-    public RenameObject(ObjectService objects, Buckets buckets, AccessCheck access) {
+    public RenameObject(ObjectService objects, Buckets buckets, AccessCheck access, SealRenewals seals) {
         this.objects = objects;
         this.buckets = buckets;
         this.access = access;
+        this.seals = seals;
     }
 
     @Override
@@ -80,7 +83,6 @@ public final class RenameObject implements Operation {
         ObjectCondition sourceCondition = RenameConditions.ofSource(headers);
         ObjectCondition condition = RenameConditions.ofTarget(headers);
 
-        ObjectService.requireSamePartition(bucket, key, source);
         Target from = new Target.ObjectTarget(bucket.name(), source);
         Permit permit = access.require(new AccessQuestion(request, MOVE, from, bucket, null));
         if (permit instanceof Permit.Nothing) {
@@ -89,7 +91,14 @@ public final class RenameObject implements Operation {
         }
         VersionId version = permit instanceof Permit.Only(VersionId decided) ? decided : null;
         ClientToken token = token(request, bucket, source, sourceCondition, condition);
-        PutReply reply = objects.rename(new Rename(bucket, source, version, sourceCondition, key, condition, token));
+        Rename rename = new Rename(bucket, source, version, sourceCondition, key, condition, token);
+        return objects.rename(rename)
+                .map(reply -> response(bucket, reply))
+                .orElseGet(() -> S3Response.slow(
+                        () -> response(bucket, objects.transfers().rename(rename, seals))));
+    }
+
+    private static S3Response response(Bucket bucket, PutReply reply) {
         Headers.Builder response = new Headers.Builder();
         VersionIds.write(bucket, reply.version(), reply.nullVersion(), response);
         return S3Response.empty(200, response.build());

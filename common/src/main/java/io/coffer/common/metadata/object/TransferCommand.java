@@ -1,0 +1,100 @@
+package io.coffer.common.metadata.object;
+
+import io.coffer.common.codec.Messages;
+import io.coffer.common.metadata.BucketGroupCommand;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.proto.metadata.CommandMessages;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commands of a rename or a composition whose keys are in several partitions. The gateway describes the sources and brings their bytes. Without a
+ * payload, a command makes all its checks and is then refused with NO_SUCH_PART, so that no bytes are moved in vain. {@link Payload.Assembled} takes
+ * all parts of an upload. The commands need version 6 of the cluster.
+ */
+public sealed interface TransferCommand<R extends Reply> extends BucketGroupCommand<R> {
+    /** The stored header of an upload that needs no room from quotas, because its rename frees as much. Clients cannot set it. */
+    String UNCHARGED_HEADER = "x-coffer-uncharged";
+
+    /**
+     * The first step of a rename, in the partition of the new key. It is refused as {@link ObjectCommand.RenameObject} is, and with SOURCE_CHANGED if
+     * it has a payload although its token was used meanwhile.
+     *
+     * @param source the current object of the old key; null if there is none
+     */
+    record ReceiveRename(
+            ObjectCommand.RenameObject rename,
+            @Nullable ObjectVersion source,
+            @Nullable Payload payload) implements TransferCommand<RenamedReply> {
+        /** Whether the second step deletes the source for good, so that the use of quotas does not grow. */
+        public static boolean freesSource(ObjectVersion source, Versioning versioning) {
+            return source.nullVersion() && versioning != Versioning.ENABLED;
+        }
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            CommandMessages.ReceiveRename.Builder m =
+                    envelope.getReceiveRenameBuilder().setRename(message(rename).getRenameObject());
+            if (source != null) {
+                m.setSource(source.toMessage());
+            }
+            if (payload != null) {
+                m.setPayload(payload.toMessage());
+            }
+        }
+
+        public static ReceiveRename fromMessage(CommandMessages.ReceiveRename m) {
+            return new ReceiveRename(
+                    ObjectCommand.RenameObject.fromMessage(m.getRename()),
+                    m.hasSource() ? ObjectVersion.fromMessage(m.getSource()) : null,
+                    m.hasPayload() ? Payload.fromMessage(m.getPayload()) : null);
+        }
+    }
+
+    /** The second step, in the partition of the old key. It deletes the source if the rename's source version is still current, and else does nothing. */
+    record FinishRename(ObjectCommand.RenameObject rename) implements TransferCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.setFinishRename(message(rename).getRenameObject());
+        }
+    }
+
+    /**
+     * A composition, in the partition of the new key. It is refused as {@link ObjectCommand.ComposeObject} is, and with SOURCE_CHANGED if a source
+     * in this partition is another version by now.
+     *
+     * @param sources the version of each source; its key and all attributes but the encryption may be left out
+     */
+    record ReceiveCompose(
+            ObjectCommand.ComposeObject compose,
+            List<ObjectVersion> sources,
+            @Nullable Payload payload) implements TransferCommand<CompleteReply> {
+        public ReceiveCompose {
+            sources = List.copyOf(sources);
+        }
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            CommandMessages.ReceiveCompose.Builder m = envelope.getReceiveComposeBuilder()
+                    .setCompose(message(compose).getComposeObject())
+                    .addAllSources(Messages.map(sources, ObjectVersion::toMessage));
+            if (payload != null) {
+                m.setPayload(payload.toMessage());
+            }
+        }
+
+        public static ReceiveCompose fromMessage(CommandMessages.ReceiveCompose m) {
+            return new ReceiveCompose(
+                    ObjectCommand.ComposeObject.fromMessage(m.getCompose()),
+                    Messages.map(m.getSourcesList(), ObjectVersion::fromMessage),
+                    m.hasPayload() ? Payload.fromMessage(m.getPayload()) : null);
+        }
+    }
+
+    private static CommandMessages.Command.Builder message(ObjectCommand<?> command) {
+        CommandMessages.Command.Builder envelope = CommandMessages.Command.newBuilder();
+        command.writeTo(envelope);
+        return envelope;
+    }
+}

@@ -1,0 +1,200 @@
+package io.coffer.gateway.store.object;
+
+import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.CompleteReply;
+import io.coffer.common.metadata.object.ComposeSource;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.Provenance;
+import io.coffer.common.metadata.object.PutReply;
+import io.coffer.common.metadata.object.RenamedReply;
+import io.coffer.common.metadata.object.TransferCommand;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of {@link ObjectService} that renames and composes objects whose keys are in several partitions. It moves their bytes, so it may take long.
+ * Thread-safe; blocks.
+ *
+ * <p>A rename commits the new key before it deletes the old one, and deletes only the version that it has moved. So a failure at any point leaves the
+ * object under at least one key.
+ */
+public final class Transfers {
+    /** How often the work starts while its sources are being replaced. */
+    private static final int MAX_ATTEMPTS = 8;
+
+    private final MetadataService metadata;
+    private final ObjectLookup lookup;
+    private final Shipments shipments;
+
+    Transfers(MetadataService metadata, ObjectLookup lookup, Shipments shipments) {
+        this.metadata = metadata;
+        this.lookup = lookup;
+        this.shipments = shipments;
+    }
+
+    /** Does a rename for which {@link ObjectService#rename} has no result. */
+    public PutReply rename(Rename rename, SealRenewals seals) throws RequestException, IOException {
+        try {
+            RenamedReply reply = repeat(() -> receive(rename, seals));
+            VersionId moved = reply.source();
+            if (moved != null) {
+                metadata.submit(
+                        rename.bucket(),
+                        rename.source(),
+                        partition -> new TransferCommand.FinishRename(rename.command(partition, moved)));
+            }
+            return reply.put();
+        } catch (RefusedException e) {
+            throw ObjectErrors.refused(e, rename);
+        }
+    }
+
+    private RenamedReply receive(Rename rename, SealRenewals seals)
+            throws RefusedException, RequestException, IOException {
+        Bucket bucket = rename.bucket();
+        lookup.fetch(bucket, rename.source(), VersionSelector.LATEST);
+        ObjectVersion found = lookup.find(bucket, rename.source(), VersionSelector.LATEST);
+        try {
+            return submit(rename, found, null);
+        } catch (RefusedException e) {
+            if (e.refusal() != Refusal.NO_SUCH_PART) {
+                throw e;
+            }
+        }
+        ObjectVersion source = Objects.requireNonNull(found);
+        boolean uncharged = TransferCommand.ReceiveRename.freesSource(source, bucket.versioning());
+        Shipments.Recipient to = new Shipments.Recipient(
+                bucket, rename.key(), source.owner(), source.attributes().encryption(), uncharged, seals);
+        return shipments.ship(source, to, payload -> {
+            // The bytes may have taken long. The version is read again, with the tags and the ACL that it has now.
+            ObjectVersion now = lookup.find(bucket, rename.source(), VersionSelector.LATEST);
+            if (now == null || !now.version().equals(source.version())) {
+                throw new RefusedException(Refusal.SOURCE_CHANGED);
+            }
+            return submit(rename, now, payload);
+        });
+    }
+
+    private RenamedReply submit(Rename rename, @Nullable ObjectVersion source, @Nullable Payload payload)
+            throws RefusedException, RequestException {
+        return metadata.submit(
+                rename.bucket(),
+                rename.key(),
+                partition -> new TransferCommand.ReceiveRename(
+                        rename.command(partition, rename.version()), source, payload));
+    }
+
+    /** Does a composition for which {@link ObjectService#compose} has no result. */
+    public CompleteReply compose(NewObject object, List<ComposeSource> sources, SealRenewals seals)
+            throws RequestException, IOException {
+        try {
+            return repeat(() -> receive(object, sources, seals));
+        } catch (RefusedException e) {
+            throw ObjectErrors.refusedComposition(e, object);
+        }
+    }
+
+    private CompleteReply receive(NewObject object, List<ComposeSource> sources, SealRenewals seals)
+            throws RefusedException, RequestException, IOException {
+        List<ObjectVersion> found = new ArrayList<>();
+        for (ComposeSource source : sources) {
+            found.add(find(object.bucket(), source));
+        }
+        List<ObjectVersion> described = found.stream().map(Transfers::brief).toList();
+        try {
+            return submit(object, sources, described, null);
+        } catch (RefusedException e) {
+            if (e.refusal() != Refusal.NO_SUCH_PART) {
+                throw e;
+            }
+        }
+        Shipments.Recipient to = new Shipments.Recipient(
+                object.bucket(),
+                object.key(),
+                object.owner(),
+                object.attributes().encryption(),
+                false,
+                seals);
+        return shipments.ship(found, to, payload -> submit(object, sources, described, payload));
+    }
+
+    private CompleteReply submit(
+            NewObject object, List<ComposeSource> sources, List<ObjectVersion> described, @Nullable Payload payload)
+            throws RefusedException, RequestException {
+        return metadata.submit(
+                object.bucket(),
+                object.key(),
+                partition ->
+                        new TransferCommand.ReceiveCompose(object.composedOf(partition, sources), described, payload));
+    }
+
+    private ObjectVersion find(Bucket bucket, ComposeSource source) throws RefusedException, RequestException {
+        try {
+            ObjectVersion version = lookup.locate(bucket, source.key(), source.version(), Window.NONE)
+                    .version();
+            if (!version.deleteMarker()) {
+                return lookup.withBytes(bucket, version);
+            }
+        } catch (RefusedException e) {
+            if (e.refusal() != Refusal.NO_SUCH_KEY && e.refusal() != Refusal.NO_SUCH_VERSION) {
+                throw e;
+            }
+        }
+        throw new RefusedException(
+                source.version() instanceof VersionSelector.Latest ? Refusal.NO_SUCH_KEY : Refusal.NO_SUCH_VERSION,
+                source.key());
+    }
+
+    /** Keeps a command with 1,000 sources short. */
+    private static ObjectVersion brief(ObjectVersion version) {
+        return new ObjectVersion(
+                "",
+                new VersionId(version.version().sequence()),
+                version.nullVersion(),
+                false,
+                false,
+                version.owner(),
+                version.etag(),
+                version.size(),
+                0,
+                version.parts(),
+                version.checksum(),
+                ObjectAttributes.EMPTY.withEncryption(version.attributes().encryption()),
+                version.pieces(),
+                Provenance.NONE);
+    }
+
+    @FunctionalInterface
+    private interface Attempt<R> {
+        R run() throws RefusedException, RequestException, IOException;
+    }
+
+    private static <R> R repeat(Attempt<R> attempt) throws RefusedException, RequestException, IOException {
+        for (int number = 1; ; number++) {
+            try {
+                return attempt.run();
+            } catch (RefusedException e) {
+                if (e.refusal() == Refusal.NO_SUCH_UPLOAD) {
+                    throw new RequestException(RequestError.OPERATION_ABORTED)
+                            .because("the upload that collected the bytes was aborted");
+                }
+                if (e.refusal() != Refusal.SOURCE_CHANGED || number == MAX_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+}
