@@ -14,6 +14,7 @@ import io.coffer.common.time.ManualTime;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.replication.link.Peer;
 import io.coffer.gateway.store.remote.RemoteException;
+import io.coffer.metaserver.memory.Interceptor;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,12 +27,13 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Clients change the same keys at two or three sites that replicate to each other. Links are cut, calls and answers are lost, senders die between any
- * two calls, and the clocks differ by up to an hour. The seed decides the steps and the faults, but not the order of a turn's transfers.
+ * two calls, and the clocks differ by up to an hour. With an even seed, groups split between and within the steps. The seed decides the steps and the faults, but not the order of a turn's transfers.
  */
 @Tag(Suite.FEATURES)
 @Tag(Suite.QUICK)
@@ -45,7 +47,7 @@ final class ReplicationSim {
     @Test
     void sitesConvergeAndTrafficStops() {
         Seeds.simulate("ReplicationSim", RUNS, ONCE_FAILED, seed -> {
-            try (Run run = new Run(new Random(seed))) {
+            try (Run run = new Run(new Random(seed), seed % 2 == 0)) {
                 run.play();
             }
         });
@@ -72,7 +74,7 @@ final class ReplicationSim {
         /** The content of each acknowledged version. */
         private final Map<String, String> written = new HashMap<>();
 
-        Run(Random random) throws RequestException {
+        Run(Random random, boolean splits) throws RequestException {
             this.random = random;
             attacks = random.nextInt(3) == 0;
             int count = 2 + random.nextInt(2);
@@ -82,6 +84,13 @@ final class ReplicationSim {
             }
             for (SimulatedSite site : sites) {
                 site.replicateTo(others(site), 1 + sites.indexOf(site));
+                if (splits) {
+                    List<String> keys = IntStream.range(0, KEYS)
+                            .mapToObj(key -> "key" + key)
+                            .toList();
+                    site.intercept(
+                            site.splits(keys, new Random(random.nextLong())).before(80, 5));
+                }
             }
         }
 
@@ -116,6 +125,7 @@ final class ReplicationSim {
                     }
                 }
             }
+            sites.forEach(site -> site.intercept(Interceptor.NONE));
             settle();
             requireEqualSites();
         }
