@@ -481,7 +481,7 @@ final class AdminCommandTest extends AdminCommandFixture {
 
     @Test
     void aStoreOfOneProcessSaysWhyItListsNoMetaservers() {
-        answers.put("GET /v1/metaservers", "{\"items\":[],\"next\":null}");
+        answers.put("GET /v1/metaservers?splits=true", "{\"items\":[],\"next\":null}");
         assertThat(run("metaserver", "list", "--json")).isZero();
         assertThat(out.toString()).isEqualTo("[]\n");
         assertThat(run("metaserver", "list")).isZero();

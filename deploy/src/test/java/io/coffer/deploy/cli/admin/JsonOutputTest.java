@@ -62,7 +62,7 @@ final class JsonOutputTest extends AdminCommandFixture {
 
     @Test
     void theHeadingOfASizeNamesNoUnit() {
-        answers.put("GET /v1/metaservers", "{\"items\":[{\"sizeBytes\":64614}]}");
+        answers.put("GET /v1/metaservers?splits=true", "{\"items\":[{\"sizeBytes\":64614}]}");
 
         assertThat(run("metaserver", "list")).isZero();
         assertThat(out.toString()).contains("SIZE ", "63.1 KiB").doesNotContain("BYTES");
