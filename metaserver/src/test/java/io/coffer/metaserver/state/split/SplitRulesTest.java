@@ -85,6 +85,28 @@ final class SplitRulesTest {
     }
 
     @Test
+    void writesAtTheCursorAndAtTheCutAreCountedOnce() {
+        put("a", "b", "c", "m");
+        assertThat(metadata.tell(PARENT, new SplitCommand.BeginCut(ref, "m")).cut())
+                .isNotNull();
+        assertThat(metadata.tell(PARENT, new SplitCommand.CountCut(1)).cut().countedUntil())
+                .isEqualTo("b");
+        for (String key : List.of("a", "b", "c")) {
+            metadata.given().object(bucket, key, 100);
+        }
+        metadata.tell(PARENT, new SplitCommand.CountCut(10));
+        metadata.given().object(bucket, "m", 7);
+
+        splits.cut("photos", "m");
+
+        assertThat(metadata.bucket("photos").partitions())
+                .extracting(half -> metadata.ask(
+                                half.group(), new GetUsage(new PartitionRef(bucket.id(), half.id(), half.epoch())))
+                        .bytes())
+                .containsExactly(300L, 7L);
+    }
+
+    @Test
     void aSingleKeyHasNoMiddle() {
         put("only");
 
