@@ -9,6 +9,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand.ActivateBucket;
 import io.coffer.common.metadata.bucket.BucketCommand.CancelBucketDeletion;
+import io.coffer.common.metadata.bucket.BucketCommand.FenceDeletions;
 import io.coffer.common.metadata.bucket.BucketCommand.FinishBucketDeletion;
 import io.coffer.common.metadata.bucket.BucketCommand.NoteSettingsApplied;
 import io.coffer.common.metadata.bucket.BucketDocumentReply;
@@ -173,7 +174,7 @@ final class BucketFinisher implements Step {
     private void delete(Bucket bucket) throws MetadataUnavailableException, RefusedException, InterruptedException {
         for (Partition partition : bucket.partitions()) {
             try {
-                calls.tell(partition.group(), new ClosePartition(bucket.id(), partition.id()));
+                calls.tell(partition.group(), new ClosePartition(bucket.id(), partition.id(), bucket.deletionFence()));
             } catch (RefusedException e) {
                 if (e.refusal() != Refusal.BUCKET_NOT_EMPTY) {
                     throw e;
@@ -182,14 +183,17 @@ final class BucketFinisher implements Step {
                 return;
             }
         }
-        calls.tell(GroupId.SYSTEM, new FinishBucketDeletion(bucket.id()));
+        calls.tell(GroupId.SYSTEM, new FinishBucketDeletion(bucket.id(), bucket.deletionFence()));
         LOG.info("finished the deletion of bucket {}", bucket.qualifiedName());
     }
 
     /** Reopens every partition: the gateway that is gone may have closed others than this pass. */
-    private void takeBack(Bucket bucket) throws MetadataUnavailableException, RefusedException, InterruptedException {
+    private void takeBack(Bucket seen) throws MetadataUnavailableException, RefusedException, InterruptedException {
+        Bucket bucket = seen.deletionFence() == 0
+                ? seen
+                : calls.tell(GroupId.SYSTEM, new FenceDeletions(seen.id())).bucket();
         for (Partition partition : bucket.partitions()) {
-            calls.tell(partition.group(), new ReopenPartition(bucket.id(), partition.id()));
+            calls.tell(partition.group(), new ReopenPartition(bucket.id(), partition.id(), 0, bucket.deletionFence()));
         }
         calls.tell(GroupId.SYSTEM, new CancelBucketDeletion(bucket.id()));
         LOG.info("took back the deletion of bucket {}, which is not empty", bucket.qualifiedName());

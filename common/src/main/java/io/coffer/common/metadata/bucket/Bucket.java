@@ -116,6 +116,14 @@ public record Bucket(
         return new Bucket(id, name, owner, region, createdMillis, state, policy, others, settings, tenant, anyCase);
     }
 
+    /**
+     * Orders the deletions of a bucket whose partitions cannot be closed in one step. A deletion that gives up raises the fence before it reopens them,
+     * so no other deletion can finish with a partition that is open again. 0 for a bucket of one partition.
+     */
+    public long deletionFence() {
+        return partitions.size() > 1 ? settings.revision() + 1 : 0;
+    }
+
     /** A group holds at most one partition of a bucket. */
     public Optional<Partition> partitionIn(GroupId group) {
         return partitions.stream()

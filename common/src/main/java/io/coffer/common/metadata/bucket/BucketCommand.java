@@ -155,15 +155,27 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
         }
     }
 
-    /** Frees the name, after every partition was closed. Idempotent. */
-    record FinishBucketDeletion(BucketId bucket) implements BucketCommand<Reply.Done> {
+    /** Raises the {@link Bucket#deletionFence}, so that no deletion under way can finish. NO_SUCH_BUCKET during a purge. */
+    record FenceDeletions(BucketId bucket) implements BucketCommand<BucketReply> {
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getFinishBucketDeletionBuilder().setBucket(bucket.value());
+            envelope.getFenceDeletionsBuilder().setBucket(bucket.value());
+        }
+    }
+
+    /** Frees the name, after every partition was closed with this {@link Bucket#deletionFence}. INVALID_ARGUMENT if it has risen since. Idempotent. */
+    record FinishBucketDeletion(BucketId bucket, long fence) implements BucketCommand<Reply.Done> {
+        public FinishBucketDeletion(BucketId bucket) {
+            this(bucket, 0);
+        }
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getFinishBucketDeletionBuilder().setBucket(bucket.value()).setFence(fence);
         }
 
         public static FinishBucketDeletion fromMessage(CommandMessages.FinishBucketDeletion m) {
-            return new FinishBucketDeletion(new BucketId(m.getBucket()));
+            return new FinishBucketDeletion(new BucketId(m.getBucket()), m.getFence());
         }
     }
 

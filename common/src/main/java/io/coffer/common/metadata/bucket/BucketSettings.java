@@ -165,6 +165,18 @@ public record BucketSettings(
         return documents.containsKey(DocumentKind.SUBSCRIPTIONS);
     }
 
+    public BucketSettings inNextRevision() {
+        return new BucketSettings(
+                partition,
+                ownership,
+                publicAccessBlock,
+                accelerationSuspended,
+                encryption,
+                documents,
+                revision + 1,
+                applied);
+    }
+
     public BucketSettings withApplied(long newApplied) {
         return new BucketSettings(
                 partition,

@@ -54,22 +54,33 @@ public sealed interface PartitionCommand<R extends Reply> extends BucketGroupCom
 
     /**
      * Stops serving a partition for good unless it is reopened. BUCKET_NOT_EMPTY while it has versions or delete markers;
-     * uploads in progress are aborted. Idempotent.
+     * uploads in progress are aborted. INVALID_ARGUMENT if it has seen a higher {@link Bucket#deletionFence}. Idempotent.
      */
-    record ClosePartition(BucketId bucket, PartitionId partition) implements PartitionCommand<Reply.Done> {
+    record ClosePartition(BucketId bucket, PartitionId partition, long fence) implements PartitionCommand<Reply.Done> {
+        public ClosePartition(BucketId bucket, PartitionId partition) {
+            this(bucket, partition, 0);
+        }
+
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getClosePartitionBuilder().setBucket(bucket.value()).setPartition(partition.value());
+            envelope.getClosePartitionBuilder()
+                    .setFence(fence)
+                    .setBucket(bucket.value())
+                    .setPartition(partition.value());
         }
 
         public static ClosePartition fromMessage(CommandMessages.ClosePartition m) {
-            return new ClosePartition(new BucketId(m.getBucket()), new PartitionId(m.getPartition()));
+            return new ClosePartition(new BucketId(m.getBucket()), new PartitionId(m.getPartition()), m.getFence());
         }
     }
 
-    /** Undoes {@link ClosePartition}. A purge names its start time in {@code endedPurge}, which fences its late commands. */
-    record ReopenPartition(BucketId bucket, PartitionId partition, long endedPurge)
+    /** Undoes {@link ClosePartition}; with a {@link Bucket#deletionFence}, only one with a lower fence. A purge names its start time in {@code endedPurge}, which fences its late commands. */
+    record ReopenPartition(BucketId bucket, PartitionId partition, long endedPurge, long fence)
             implements PartitionCommand<Reply.Done> {
+        public ReopenPartition(BucketId bucket, PartitionId partition, long endedPurge) {
+            this(bucket, partition, endedPurge, 0);
+        }
+
         public ReopenPartition(BucketId bucket, PartitionId partition) {
             this(bucket, partition, 0);
         }
@@ -79,12 +90,13 @@ public sealed interface PartitionCommand<R extends Reply> extends BucketGroupCom
             envelope.getReopenPartitionBuilder()
                     .setBucket(bucket.value())
                     .setPartition(partition.value())
-                    .setEndedPurge(endedPurge);
+                    .setEndedPurge(endedPurge)
+                    .setFence(fence);
         }
 
         public static ReopenPartition fromMessage(CommandMessages.ReopenPartition m) {
             return new ReopenPartition(
-                    new BucketId(m.getBucket()), new PartitionId(m.getPartition()), m.getEndedPurge());
+                    new BucketId(m.getBucket()), new PartitionId(m.getPartition()), m.getEndedPurge(), m.getFence());
         }
     }
 }

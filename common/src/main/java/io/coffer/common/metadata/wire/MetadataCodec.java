@@ -162,6 +162,9 @@ public final class MetadataCodec {
             case NOTE_SETTINGS_APPLIED -> BucketCommand.NoteSettingsApplied.fromMessage(m.getNoteSettingsApplied());
             case OPEN_PARTITION -> PartitionCommand.OpenPartition.fromMessage(m.getOpenPartition());
             case APPLY_SETTINGS -> PartitionCommand.ApplySettings.fromMessage(m.getApplySettings());
+            case FENCE_DELETIONS ->
+                new BucketCommand.FenceDeletions(
+                        new BucketId(m.getFenceDeletions().getBucket()));
             case CLOSE_PARTITION -> PartitionCommand.ClosePartition.fromMessage(m.getClosePartition());
             case REOPEN_PARTITION -> PartitionCommand.ReopenPartition.fromMessage(m.getReopenPartition());
             case INITIALIZE_CLUSTER -> ClusterCommand.InitializeCluster.fromMessage(m.getInitializeCluster());

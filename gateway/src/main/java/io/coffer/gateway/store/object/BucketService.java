@@ -101,12 +101,10 @@ public final class BucketService {
         try {
             metadata.submit(new BucketCommand.BeginBucketDeletion(bucket.id()));
             try {
-                metadata.following(bucket, now -> close(now, closed));
-                metadata.submit(new BucketCommand.FinishBucketDeletion(bucket.id()));
+                long fence = metadata.following(bucket, now -> close(now, closed));
+                metadata.submit(new BucketCommand.FinishBucketDeletion(bucket.id(), fence));
             } catch (RefusedException e) {
-                for (Partition partition : closed) {
-                    reopen(bucket, partition);
-                }
+                reopen(bucket, closed);
                 metadata.submit(new BucketCommand.CancelBucketDeletion(bucket.id()));
                 // Another deletion may have found an object, and taken this one back with its own.
                 throw e.refusal() == Refusal.INVALID_ARGUMENT ? new RefusedException(Refusal.BUCKET_NOT_EMPTY) : e;
@@ -116,27 +114,38 @@ public final class BucketService {
         }
     }
 
-    /** Closes all partitions. A closed partition is never split, so these are all that the bucket will have. */
-    private Reply close(Bucket bucket, Set<Partition> closed) throws RefusedException, RequestException {
+    /** Closes all partitions, and returns the fence. A closed partition is never split, so these are all that the bucket will have. */
+    private long close(Bucket bucket, Set<Partition> closed) throws RefusedException, RequestException {
         // Closing an empty partition aborts its uploads and refuses its clients, so the others are looked at first.
         if (bucket.partitions().size() > 1
                 && counters(bucket).stream().anyMatch(usage -> usage.versions() + usage.deleteMarkers() > 0)) {
             throw new RefusedException(Refusal.BUCKET_NOT_EMPTY);
         }
         for (Partition partition : bucket.partitions()) {
-            metadata.submit(partition.group(), new PartitionCommand.ClosePartition(bucket.id(), partition.id()));
+            metadata.submit(
+                    partition.group(),
+                    new PartitionCommand.ClosePartition(bucket.id(), partition.id(), bucket.deletionFence()));
             closed.add(partition);
         }
-        return Reply.DONE;
+        return bucket.deletionFence();
     }
 
-    private void reopen(Bucket bucket, Partition partition) throws RefusedException, RequestException {
-        try {
-            metadata.submit(partition.group(), new PartitionCommand.ReopenPartition(bucket.id(), partition.id()));
-        } catch (RefusedException e) {
-            // One that was split has been reopened by somebody else.
-            if (e.refusal() != Refusal.WRONG_PARTITION) {
-                throw e;
+    /** Of several partitions, all are reopened, because another deletion may have closed some before this one has fenced it. */
+    private void reopen(Bucket bucket, Set<Partition> closed) throws RefusedException, RequestException {
+        Bucket fenced = metadata.newest(bucket).deletionFence() == 0
+                ? null
+                : metadata.submit(new BucketCommand.FenceDeletions(bucket.id())).bucket();
+        for (Partition partition : fenced == null ? closed : fenced.partitions()) {
+            try {
+                metadata.submit(
+                        partition.group(),
+                        new PartitionCommand.ReopenPartition(
+                                bucket.id(), partition.id(), 0, fenced == null ? 0 : fenced.deletionFence()));
+            } catch (RefusedException e) {
+                // A partition that was split is open.
+                if (e.refusal() != Refusal.WRONG_PARTITION) {
+                    throw e;
+                }
             }
         }
     }

@@ -3,10 +3,12 @@ package io.coffer.gateway.store.object;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.change.ChangeCommand;
@@ -246,6 +248,50 @@ final class SplitRequestsTest extends SplitFixture {
         write(bucket, "a", 1, plain);
         write(bucket, "h", 1, plain);
         assertThat(group.bucket(bucket.name()).state()).isEqualTo(Bucket.State.ACTIVE);
+    }
+
+    @Test
+    void aDeletionCannotFinishAfterAnotherHasReopenedAPartition() throws Exception {
+        Bucket bucket = unversioned();
+        split(bucket, "g");
+        Bucket seen = group.bucket(bucket.name());
+        Partition lower = seen.partitions().getFirst();
+        Partition upper = seen.partitions().getLast();
+        group.tell(new BucketCommand.BeginBucketDeletion(bucket.id()));
+        group.tell(lower.group(), new PartitionCommand.ClosePartition(bucket.id(), lower.id(), seen.deletionFence()));
+        group.given().object(seen, "z", 1);
+
+        // A second deletion finds the object and gives up. A third begins, and the upper partition is emptied.
+        assertThat(outcome(() -> deleted(seen))).isEqualTo(RequestError.BUCKET_NOT_EMPTY);
+        write(bucket, "a", 1, plain);
+        deleteAll(bucket, "z");
+        group.tell(new BucketCommand.BeginBucketDeletion(bucket.id()));
+
+        assertThatThrownBy(() -> metadata.submit(
+                        upper.group(),
+                        new PartitionCommand.ClosePartition(bucket.id(), upper.id(), seen.deletionFence())))
+                .hasMessageContaining("given up");
+        assertThatThrownBy(() ->
+                        metadata.submit(new BucketCommand.FinishBucketDeletion(bucket.id(), seen.deletionFence())))
+                .isInstanceOf(RefusedException.class);
+        deleteAll(bucket, "a");
+        assertThat(deleted(group.bucket(bucket.name()))).isTrue();
+    }
+
+    @Test
+    void theLateReopeningOfAnEarlierDeletionLeavesAPartitionClosed() throws Exception {
+        Bucket bucket = unversioned();
+        split(bucket, "g");
+        Bucket fenced =
+                group.tell(new BucketCommand.FenceDeletions(bucket.id())).bucket();
+        Partition lower = fenced.partitions().getFirst();
+        group.tell(lower.group(), new PartitionCommand.ClosePartition(bucket.id(), lower.id(), fenced.deletionFence()));
+
+        group.tell(
+                lower.group(),
+                new PartitionCommand.ReopenPartition(bucket.id(), lower.id(), 0, fenced.deletionFence()));
+
+        assertThat(outcome(() -> write(bucket, "a", 1, plain))).isEqualTo(RequestError.NO_SUCH_BUCKET);
     }
 
     @Test

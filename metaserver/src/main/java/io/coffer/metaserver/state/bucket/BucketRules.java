@@ -57,6 +57,7 @@ public final class BucketRules {
             case BucketCommand.ActivateBucket c -> activate(tx, c);
             case BucketCommand.BeginBucketDeletion c -> beginDeletion(tx, c);
             case BucketCommand.CancelBucketDeletion c -> cancelDeletion(tx, c);
+            case BucketCommand.FenceDeletions c -> fenceDeletions(tx, c.bucket());
             case BucketCommand.FinishBucketDeletion c -> finishDeletion(tx, c);
             case BucketCommand.BeginPurge c -> PurgeRules.begin(tx, stamp, c);
             case BucketCommand.NotePurge c -> PurgeRules.note(tx, c);
@@ -217,13 +218,23 @@ public final class BucketRules {
         return Reply.DONE;
     }
 
+    private static Reply fenceDeletions(Transaction tx, BucketId id) throws RefusedException {
+        StoredBucket stored = require(tx, id);
+        if (PurgeRules.isUnderWay(tx, id)) {
+            throw new RefusedException(Refusal.NO_SUCH_BUCKET);
+        }
+        Bucket fenced = stored.bucket().withSettings(stored.bucket().settings().inNextRevision());
+        put(tx, new StoredBucket(fenced, stored.foldedName()));
+        return new BucketReply(fenced);
+    }
+
     static Reply finishDeletion(Transaction tx, FinishBucketDeletion c) throws RefusedException {
         StoredBucket stored = find(tx, c.bucket());
         if (stored == null) {
             return Reply.DONE;
         }
         Bucket bucket = stored.bucket();
-        if (bucket.state() != Bucket.State.DELETING) {
+        if (bucket.state() != Bucket.State.DELETING || (c.fence() != 0 && c.fence() != bucket.deletionFence())) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "nobody is deleting the bucket");
         }
         BucketSettingRules.deleteAll(tx, bucket);

@@ -99,12 +99,17 @@ public final class PartitionRules {
         if (stored.gone()) {
             throw new RefusedException(Refusal.WRONG_PARTITION);
         }
+        if (c.fence() != 0 && c.fence() < stored.deletionFence()) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "the deletion was given up");
+        }
         Usage usage = tx.get(BucketRows.COUNTERS, row);
         if (usage != null && usage.versions() + usage.deleteMarkers() > 0) {
             throw new RefusedException(Refusal.BUCKET_NOT_EMPTY);
         }
         if (!stored.closed()) {
-            close(tx, stamp, stored);
+            close(tx, stamp, stored.fenced(c.fence()));
+        } else if (c.fence() > stored.deletionFence()) {
+            tx.put(BucketRows.PARTITIONS, row, stored.fenced(c.fence()));
         }
         return Reply.DONE;
     }
@@ -130,7 +135,10 @@ public final class PartitionRules {
     static Reply reopen(Transaction tx, Stamp stamp, ReopenPartition c) throws RefusedException {
         byte[] row = Keys.partition(c.partition());
         StoredPartition stored = Partitions.find(tx, new PartitionRef(c.bucket(), c.partition(), 0));
-        tx.put(BucketRows.PARTITIONS, row, stored.reopened(c.endedPurge()));
+        if (c.fence() != 0 && c.fence() <= stored.deletionFence()) {
+            return Reply.DONE;
+        }
+        tx.put(BucketRows.PARTITIONS, row, stored.reopened(c.endedPurge()).fenced(c.fence()));
         if (stored.logged()) {
             BucketLog.setClosed(tx, stamp, stored.bucket(), false);
         }

@@ -13,6 +13,7 @@ import io.coffer.proto.metadata.RowMessages;
  * @param endedPurge the start time of the last purge that has reopened it, or 0
  * @param logged whether it has ever had subscriptions or replicas, without which a write need not look for a change log or a newer version
  * @param gone whether it was cut or belongs to another group. It then counts as closed, and refuses every call with WRONG_PARTITION
+ * @param deletionFence the highest with which it was closed or reopened
  */
 public record StoredPartition(
         BucketId bucket,
@@ -22,10 +23,11 @@ public record StoredPartition(
         PartitionSettings settings,
         long endedPurge,
         boolean logged,
-        boolean gone) {
+        boolean gone,
+        long deletionFence) {
     public StoredPartition(
             BucketId bucket, Partition partition, boolean closed, long uploadsAfter, PartitionSettings settings) {
-        this(bucket, partition, closed, uploadsAfter, settings, 0, false, false);
+        this(bucket, partition, closed, uploadsAfter, settings, 0, false, false, 0);
     }
 
     public boolean contains(String key) {
@@ -33,29 +35,54 @@ public record StoredPartition(
     }
 
     public StoredPartition closedAt(long sequence) {
-        return new StoredPartition(bucket, partition, true, sequence, settings, endedPurge, logged, gone);
+        return new StoredPartition(
+                bucket, partition, true, sequence, settings, endedPurge, logged, gone, deletionFence);
     }
 
     public StoredPartition reopened(long purge) {
         return new StoredPartition(
-                bucket, partition, false, uploadsAfter, settings, Math.max(endedPurge, purge), logged, gone);
+                bucket,
+                partition,
+                false,
+                uploadsAfter,
+                settings,
+                Math.max(endedPurge, purge),
+                logged,
+                gone,
+                deletionFence);
+    }
+
+    StoredPartition fenced(long fence) {
+        return new StoredPartition(
+                bucket,
+                partition,
+                closed,
+                uploadsAfter,
+                settings,
+                endedPurge,
+                logged,
+                gone,
+                Math.max(deletionFence, fence));
     }
 
     public StoredPartition withSettings(PartitionSettings newSettings) {
-        return new StoredPartition(bucket, partition, closed, uploadsAfter, newSettings, endedPurge, logged, gone);
+        return new StoredPartition(
+                bucket, partition, closed, uploadsAfter, newSettings, endedPurge, logged, gone, deletionFence);
     }
 
     public StoredPartition withLogged(boolean now) {
-        return new StoredPartition(bucket, partition, closed, uploadsAfter, settings, endedPurge, now, gone);
+        return new StoredPartition(
+                bucket, partition, closed, uploadsAfter, settings, endedPurge, now, gone, deletionFence);
     }
 
     /** The partition that continues this one, or a part of it, after a fork. */
     public StoredPartition continuedAs(Partition successor) {
-        return new StoredPartition(bucket, successor, closed, uploadsAfter, settings, endedPurge, logged, gone);
+        return new StoredPartition(
+                bucket, successor, closed, uploadsAfter, settings, endedPurge, logged, gone, deletionFence);
     }
 
     public StoredPartition asGone() {
-        return new StoredPartition(bucket, partition, true, uploadsAfter, PartitionSettings.UNTOLD, 0, false, true);
+        return new StoredPartition(bucket, partition, true, uploadsAfter, PartitionSettings.UNTOLD, 0, false, true, 0);
     }
 
     RowMessages.PartitionRow toRow() {
@@ -66,7 +93,8 @@ public record StoredPartition(
                 .setUploadsAfter(uploadsAfter)
                 .setEndedPurge(endedPurge)
                 .setLogged(logged)
-                .setGone(gone);
+                .setGone(gone)
+                .setDeletionFence(deletionFence);
         if (!settings.equals(PartitionSettings.UNTOLD)) {
             row.setSettings(settings.toMessage());
         }
@@ -82,6 +110,7 @@ public record StoredPartition(
                 row.hasSettings() ? PartitionSettings.fromMessage(row.getSettings()) : PartitionSettings.UNTOLD,
                 row.getEndedPurge(),
                 row.getLogged(),
-                row.getGone());
+                row.getGone(),
+                row.getDeletionFence());
     }
 }
