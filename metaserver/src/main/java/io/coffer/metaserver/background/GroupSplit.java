@@ -143,7 +143,10 @@ final class GroupSplit {
                 && SplitPlan.hasRoomForLoad(calls.map())) {
             choice = plan.byLoad();
         }
-        if (choice.orElse(null) instanceof SplitPlan.Halve(PartitionsPage.Load load) && mayCut(load.bucket())) {
+        if (choice.orElse(null) instanceof SplitPlan.Halve(PartitionsPage.Load load) && !mayCut(load.bucket())) {
+            choice = plan.apart(load.bucket());
+        }
+        if (choice.orElse(null) instanceof SplitPlan.Halve(PartitionsPage.Load load)) {
             calls.tell(
                     group,
                     new SplitCommand.BeginCut(

@@ -63,6 +63,13 @@ final class SplitPlan {
         return choose(PartitionsPage.Load::requestsPerSecond, Math.max(2, limits.rows() / SMALLEST_BUSY_PART));
     }
 
+    /** Gives a partition that may not be cut a group of its own, so that the others do not share its limits. */
+    Optional<Choice> apart(BucketId bucket) {
+        return partitions.stream().anyMatch(one -> !one.bucket().equals(bucket) && one.rows() > 0)
+                ? Optional.of(new Move(List.of(bucket)))
+                : Optional.empty();
+    }
+
     /** Whole partitions move if that leaves each side a quarter of the weight, because a cut makes renames and copies across it move bytes. */
     private Optional<Choice> choose(ToLongFunction<PartitionsPage.Load> weight, long fewestRows) {
         List<PartitionsPage.Load> heaviestFirst = partitions.stream()

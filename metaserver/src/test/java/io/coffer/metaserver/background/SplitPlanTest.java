@@ -43,6 +43,14 @@ final class SplitPlanTest {
     }
 
     @Test
+    void aPartitionThatIsKeptWholeLeavesTheOthersOnce() {
+        BucketId whole = new BucketId(1);
+        assertThat(plan(partition(1, 80, 0), partition(2, 20, 0)).apart(whole))
+                .contains(new SplitPlan.Move(List.of(whole)));
+        assertThat(plan(partition(1, 80, 0), partition(2, 0, 0)).apart(whole)).isEmpty();
+    }
+
+    @Test
     void aBusyPartitionIsCutUnlessItIsSmall() {
         SplitPlan plan = plan(partition(1, 5000, 10), partition(2, 100, 500));
 
