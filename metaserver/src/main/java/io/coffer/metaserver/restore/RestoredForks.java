@@ -36,11 +36,14 @@ final class RestoredForks {
         return (SplitState) RestoredMetadata.apply(group, store, command);
     }
 
-    /** The restore may give related groups the same newer copy of bytes that they shared, so they must ask each other about those extents too. */
-    static void shareAll(Transaction tx) {
+    /**
+     * The restore may give related groups the same newer copy of bytes that they shared, so they must ask each other about those extents too.
+     *
+     * @param millis the birth of the newest extent of all groups, because the search passes through groups that do not have the extent
+     */
+    static void shareAll(Transaction tx, long millis) {
         ForkHistory history = Relatives.read(tx);
         if (!history.relatives().isEmpty()) {
-            long millis = Relatives.newestMillis(tx);
             Relatives.store(
                     tx,
                     new ForkHistory(

@@ -33,6 +33,7 @@ import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.cluster.ClusterRows;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.Relatives;
 import io.coffer.metaserver.state.content.RestoredCopies;
 import io.coffer.metaserver.store.AppliedIndex;
 import io.coffer.metaserver.store.Family;
@@ -234,6 +235,10 @@ public final class RestoredMetadata implements AutoCloseable {
             successors.replace(map.adopt(survey, needed), nowMillis);
             Map<GroupId, Map<Long, StoredPartition>> partitions =
                     new RenewedCluster(system, this::store, nowMillis).renew(notes, sealer, survey.unknown());
+            long newestMillis = bucketGroups().stream()
+                    .mapToLong(group -> Relatives.newestMillis(store(group).begin()))
+                    .max()
+                    .orElse(0);
             Map<GroupId, LogPosition> positions = new TreeMap<>();
             for (GroupId group : bucketGroups()) {
                 GroupStore store = store(group);
@@ -243,7 +248,7 @@ public final class RestoredMetadata implements AutoCloseable {
                 }
                 Transaction tx = store.begin();
                 RenewedCluster.renew(tx, expected);
-                RestoredForks.shareAll(tx);
+                RestoredForks.shareAll(tx, newestMillis);
                 RestoredCopies.dropAll(tx, clockMillis(tx));
                 ClusterVersionRules.raise(tx, version);
                 positions.put(group, commit(store, tx, notes.lastMillis(), nowMillis));

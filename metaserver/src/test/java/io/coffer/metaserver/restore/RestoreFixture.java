@@ -60,11 +60,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,6 +95,7 @@ abstract class RestoreFixture {
     private int attempts;
     UnaryOperator<ChunkStore> watch = UnaryOperator.identity();
     final List<Volume> alsoInTheBackup = new ArrayList<>();
+    final List<GroupId> groups = new ArrayList<>(List.of(GroupId.SYSTEM, GROUP));
 
     static Member member(int disk) {
         return new Member(new NodeId(new UUID(0, disk + 1)), new DiskId(new UUID(1, disk + 1)));
@@ -145,6 +146,10 @@ abstract class RestoreFixture {
         TestGroup system = TestGroup.existing(temp.resolve("0"), GroupId.SYSTEM);
         system.pass(1000);
         return system;
+    }
+
+    String directoryOf(GroupId id) {
+        return temp.resolve(Integer.toString(id.value())).toString();
     }
 
     ExtentSlice extent(Volume volume) {
@@ -211,11 +216,7 @@ abstract class RestoreFixture {
             restored.close();
         }
         restored = RestoredMetadata.open(
-                Map.of(
-                        GroupId.SYSTEM,
-                        temp.resolve("0").toString(),
-                        GROUP,
-                        temp.resolve("1").toString()),
+                groups.stream().collect(Collectors.toMap(id -> id, this::directoryOf)),
                 temp.resolve("scratch" + attempts++).toString(),
                 temp.resolve("listings").toString(),
                 RestoreProgress.silent());
