@@ -12,6 +12,9 @@ import java.util.stream.Collectors;
 public final class RequestRates {
     private static final Duration SHORTEST_PERIOD = Duration.ofSeconds(5);
 
+    /** Nobody asks a follower or a single node for the rates, so a period also ends once it has seen this many partitions. */
+    static final int MANY_PARTITIONS = 10_000;
+
     private final Ticker ticker;
     private volatile Map<PartitionId, LongAdder> counts = new ConcurrentHashMap<>();
     private Map<PartitionId, Long> rates = Map.of();
@@ -23,11 +26,23 @@ public final class RequestRates {
     }
 
     void add(PartitionId partition) {
-        counts.computeIfAbsent(partition, _ -> new LongAdder()).increment();
+        LongAdder count = counts.get(partition);
+        if (count == null) {
+            if (counts.size() >= MANY_PARTITIONS) {
+                endPeriod();
+            }
+            count = counts.computeIfAbsent(partition, _ -> new LongAdder());
+        }
+        count.increment();
     }
 
     /** The requests a second during the last period, which this call ends if it is long enough. */
     public synchronized Map<PartitionId, Long> perSecond() {
+        endPeriod();
+        return rates;
+    }
+
+    private synchronized void endPeriod() {
         long elapsed = ticker.nanos() - sinceNanos;
         if (elapsed >= SHORTEST_PERIOD.toNanos()) {
             Map<PartitionId, LongAdder> ended = counts;
@@ -38,6 +53,5 @@ public final class RequestRates {
                             Map.Entry::getKey,
                             count -> Math.round(count.getValue().sum() * 1e9 / elapsed)));
         }
-        return rates;
     }
 }
