@@ -145,21 +145,50 @@ record EntityItems(EntityKind kind, MetadataService metadata, InstantSource cloc
         try {
             put(id, stored, wanted);
         } catch (RefusedException e) {
-            if (current != null
-                    && !revoked(current, wanted).differences(current).isEmpty()) {
-                put(id, stored, revoked(current, wanted));
+            if (current != null) {
+                ItemFields revoked = revoked(current, wanted);
+                if (!revoked.differences(current).isEmpty()) {
+                    put(id, stored, revoked);
+                }
             }
             throw e;
         }
     }
 
     /** Takes only the changes that end an access. They must not wait for a name, a group or a policy that is refused. */
-    private static ItemFields revoked(ItemFields current, ItemFields wanted) {
-        return current.copy()
-                .flag("disabled", current.has("disabled") || wanted.has("disabled"))
+    private ItemFields revoked(ItemFields current, ItemFields wanted) throws RefusedException, RequestException {
+        ItemFields revoked = current.copy();
+        for (String field : current.names()) {
+            if (!wanted.has(field) && onlyGrants(field, current.get(field))) {
+                revoked.set(field, null);
+            }
+        }
+        return revoked.flag("disabled", current.has("disabled") || wanted.has("disabled"))
                 .set("password", current.has("password") ? wanted.find("password") : null)
                 .set("operator", wanted.has("operator") ? current.find("operator") : null)
                 .set("sessions", wanted.find("sessions"));
+    }
+
+    /** Whether a field is a policy or a group without a Deny. One with a Deny stays, because the refused change may bring its replacement. */
+    private boolean onlyGrants(String field, String value) throws RefusedException, RequestException {
+        if (field.startsWith(INLINE)) {
+            return !value.contains("Deny");
+        }
+        if (!field.startsWith(ATTACHED) && !field.startsWith(GROUP)) {
+            return false;
+        }
+        Entity linked = find(field.substring(field.indexOf('/') + 1));
+        if (linked instanceof Group group) {
+            ItemFields policies = new ItemFields()
+                    .putAll(INLINE, group.permissions().inline())
+                    .flags(ATTACHED, group.permissions().attached());
+            for (String name : policies.names()) {
+                if (!onlyGrants(name, policies.get(name))) {
+                    return false;
+                }
+            }
+        }
+        return !(linked instanceof ManagedPolicy policy && policy.document().contains("Deny"));
     }
 
     private void put(String id, @Nullable Entity stored, ItemFields wanted) throws RefusedException, RequestException {

@@ -322,6 +322,38 @@ class PairTest {
     }
 
     @Test
+    void grantsEndWhileAChangeIsRefusedAndDenialsStay() throws Exception {
+        String allow = "{\"Statement\": {\"Effect\": \"Allow\"}}";
+        String deny = "{\"Statement\": [{\"Effect\": \"Deny\"}]}";
+        a.put(new ManagedPolicy(a.info(ACME, EntityKind.POLICY, "W", "writing"), allow));
+        a.put(new ManagedPolicy(a.info(ACME, EntityKind.POLICY, "D", "denying"), deny));
+        a.put(new Group(a.info(ACME, EntityKind.GROUP, "W", "writers"), Permissions.NONE.attach("ANPAW"), true));
+        a.put(new Group(a.info(ACME, EntityKind.GROUP, "D", "denied"), Permissions.NONE.attach("ANPAD"), true));
+        Permissions denials = Permissions.NONE.withInline("no", deny).attach("ANPAD");
+        a.put(a.user("alice")
+                .join("AGPAW")
+                .join("AGPAD")
+                .withPermissions(
+                        denials.withInline("yes", allow).attach("ANPAW").attach("builtin:readonly")));
+        a.settle();
+        a.put(new Group(a.info(ACME, EntityKind.GROUP, "A", "staff")));
+        b.put(new Group(b.info(ACME, EntityKind.GROUP, "B", "staff")));
+
+        a.put(a.user("alice").join("AGPAA").leave("AGPAW").leave("AGPAD").withPermissions(Permissions.NONE));
+        a.settle();
+
+        assertThat(b.user("alice").permissions()).isEqualTo(denials);
+        assertThat(b.user("alice").groups()).containsExactly("AGPAD");
+
+        b.tell(new IdentityCommand.DeleteEntity(
+                "AGPAB", b.entity("AGPAB").info().revision(), true));
+        a.settle();
+        assertEqualSites();
+        assertThat(a.user("alice").permissions()).isEqualTo(Permissions.NONE);
+        assertThat(a.user("alice").groups()).containsExactly("AGPAA");
+    }
+
+    @Test
     void theEndOfAnOperatorsRoleDoesNotWaitEither() throws Exception {
         a.addUser(a.root, "olga");
         a.put(a.user("olga").withOperator(OperatorRole.FULL));
