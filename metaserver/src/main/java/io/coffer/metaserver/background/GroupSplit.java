@@ -1,8 +1,6 @@
 package io.coffer.metaserver.background;
 
-import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.MetadataGroup;
-import io.coffer.common.cluster.Node;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
@@ -32,11 +30,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
@@ -229,7 +225,7 @@ final class GroupSplit {
     private SplitStatus decide(Fork fork) throws MetadataUnavailableException, RefusedException, InterruptedException {
         MemberStatus status = status();
         try {
-            openChild(new GroupSpec(fork.child(), status.members()), status);
+            new ChildOpening(parts, new GroupSpec(fork.child(), status.members())).run(status);
         } catch (MetadataUnavailableException e) {
             if (now() - pausedNanos < PATIENCE.toNanos()) {
                 Thread.sleep(BETWEEN_ATTEMPTS);
@@ -242,37 +238,6 @@ final class GroupSplit {
                 .sorted(Comparator.comparing(node -> !status.leader().equals(Optional.of(node))))
                 .toList();
         return calls.tell(GroupId.SYSTEM, new LayoutCommand.FinishSplit(fork, leaderFirst));
-    }
-
-    /** Returns once the child has a leader, which proves that a majority of its members has its state. */
-    private void openChild(GroupSpec child, MemberStatus parent)
-            throws MetadataUnavailableException, RefusedException, InterruptedException {
-        ClusterMap map = calls.map();
-        List<Node> current = parent.nodes().stream()
-                .filter(node -> !parent.lagging().contains(node))
-                .map(map.nodes()::get)
-                .filter(Objects::nonNull)
-                .toList();
-        List<GroupHost> opened = new CopyOnWriteArrayList<>();
-        SideBySide.run(parts.threads(), current, node -> {
-            GroupHost host = parts.hosts().of(node);
-            try {
-                host.openFork(group, child, false);
-                opened.add(host);
-            } catch (MetadataUnavailableException e) {
-                LOG.info(
-                        "metaserver {} has not opened metadata group {}: {}",
-                        node.label(),
-                        child.group().value(),
-                        e.getMessage());
-            }
-        });
-        if (2 * opened.size() <= child.peers().size()) {
-            throw new MetadataUnavailableException(
-                    "only " + opened.size() + " of " + child.peers().size() + " members have opened the new group",
-                    null);
-        }
-        (opened.contains(parts.here()) ? parts.here() : opened.getFirst()).openFork(group, child, true);
     }
 
     /** Forgets the extents that the other side references at once, because a backup would keep them in the queue for days. */
