@@ -55,7 +55,12 @@ class JobCommandIT {
                     .filteredOn(job -> job.path("state").asString("").equals("INACTIVE"))
                     .extracting(job -> job.path("name").asString(""))
                     .containsExactly(
-                            "acme-watch", "alarm-delivery", "directory-sync", "group-membership", "node-watch");
+                            "acme-watch",
+                            "alarm-delivery",
+                            "directory-sync",
+                            "group-membership",
+                            "group-splits",
+                            "node-watch");
             assertThat(InProcessAdmin.run(ROOT_KEY, "--admin", process.admin().toString(), "job", "list"))
                     .contains("EXPECTED END")
                     .containsPattern("(?m)^lifecycle +(IDLE|RUNNING) +[^- ]");
