@@ -317,12 +317,16 @@ public final class JoinedCluster implements AutoCloseable {
 
     /** The values of one metric of a process, for all its labels. */
     public List<Double> metric(String name, String metric) throws IOException {
+        return metrics(name).stream()
+                .filter(line -> line.startsWith(metric + "{"))
+                .map(line -> Double.valueOf(line.substring(line.lastIndexOf(' ') + 1)))
+                .toList();
+    }
+
+    /** The lines of a process's metrics. */
+    public List<String> metrics(String name) throws IOException {
         try (InputStream in = admin(name).resolve("/metrics").toURL().openStream()) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> line.startsWith(metric + "{"))
-                    .map(line -> Double.valueOf(line.substring(line.lastIndexOf(' ') + 1)))
-                    .toList();
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         }
     }
 

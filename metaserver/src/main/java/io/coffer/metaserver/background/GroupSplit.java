@@ -231,8 +231,12 @@ final class GroupSplit {
                 Thread.sleep(BETWEEN_ATTEMPTS);
                 return SplitStatus.OPEN;
             }
-            LOG.warn("the split of metadata group {} is undone: {}", group.value(), e.getMessage());
-            return calls.tell(GroupId.SYSTEM, new LayoutCommand.CancelSplit(fork.child()));
+            // Another leader may have finished it meanwhile.
+            SplitStatus outcome = calls.tell(GroupId.SYSTEM, new LayoutCommand.CancelSplit(fork.child()));
+            if (outcome == SplitStatus.CANCELLED) {
+                LOG.warn("the split of metadata group {} is undone: {}", group.value(), e.getMessage());
+            }
+            return outcome;
         }
         List<NodeId> leaderFirst = status.nodes().stream()
                 .sorted(Comparator.comparing(node -> !status.leader().equals(Optional.of(node))))
