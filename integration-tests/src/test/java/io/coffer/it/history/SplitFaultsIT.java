@@ -63,15 +63,7 @@ class SplitFaultsIT {
 
     private void cutWith(Trouble trouble, JoinedCluster cluster, HostNetwork network, ClusterHistory history)
             throws Exception {
-        await("all members are up to date")
-                .atMost(PATIENCE)
-                .pollInterval(Duration.ofSeconds(1))
-                .ignoreExceptions()
-                .untilAsserted(() -> assertThat(cluster.adminList(0, "metaservers"))
-                        .allSatisfy(group -> {
-                            assertThat(group.path("members")).hasSize(3);
-                            assertThat(group.path("behind")).isEmpty();
-                        }));
+        awaitAllMembers(cluster);
         JsonNode partitions = partitions(cluster);
         String leader = leaderOf(
                 cluster, partitions.get(partitions.size() - 1).path("groupId").asString());
@@ -103,6 +95,26 @@ class SplitFaultsIT {
             cut.get();
         }
         history.awaitProgress();
+    }
+
+    /** The member that has missed a fork receives the child some seconds after its return. Until then the child tolerates no failure. */
+    private static void awaitAllMembers(JoinedCluster cluster) {
+        await("all members are up to date")
+                .atMost(PATIENCE)
+                .during(Duration.ofSeconds(5))
+                .pollInterval(Duration.ofSeconds(1))
+                .ignoreExceptions()
+                .untilAsserted(() -> {
+                    JsonNode groups = cluster.adminList(0, "metaservers");
+                    assertThat(groups).allSatisfy(group -> {
+                        assertThat(group.path("members")).hasSize(3);
+                        assertThat(group.path("behind")).isEmpty();
+                    });
+                    for (String metaserver : cluster.names("metaserver")) {
+                        assertThat(cluster.metric(metaserver, "coffer_metadata_leads"))
+                                .hasSize(groups.size());
+                    }
+                });
     }
 
     private static JsonNode partitions(JoinedCluster cluster) throws IOException, InterruptedException {
