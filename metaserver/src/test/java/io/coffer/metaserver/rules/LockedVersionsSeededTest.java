@@ -222,13 +222,11 @@ class LockedVersionsSeededTest {
         if (refused != null) {
             // A replica can bring a locked null version too.
             assertThat(refused).isEqualTo(Refusal.OBJECT_LOCKED);
-            assertThat(group.get(key, VersionSelector.NULL, Window.NONE)
-                            .version()
-                            .attributes()
-                            .lock())
-                    .isNotEqualTo(VersionLock.NONE);
+            ObjectReply found = group.get(key, VersionSelector.NULL, Window.NONE);
+            assertThat(found.version().attributes().lock()).isNotEqualTo(VersionLock.NONE);
             return null;
         }
+        assertThat(locked).noneMatch(kept -> kept.key().equals(key) && VersionSelector.NULL.equals(kept.version()));
         group.tell(new ObjectCommand.ChangeVersion(
                 PARTITION,
                 key,

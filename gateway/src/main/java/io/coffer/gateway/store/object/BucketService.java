@@ -130,7 +130,7 @@ public final class BucketService {
         return bucket.deletionFence();
     }
 
-    /** Of several partitions, all are reopened, because another deletion may have closed some before this one has fenced it. */
+    /** Reopens every partition of a split bucket, because another deletion may have closed some before this one has fenced it. */
     private void reopen(Bucket bucket, Set<Partition> closed) throws RefusedException, RequestException {
         Bucket fenced = metadata.newest(bucket).deletionFence() == 0
                 ? null

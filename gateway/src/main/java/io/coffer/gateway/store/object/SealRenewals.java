@@ -4,7 +4,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.payload.SealRenewer;
 import java.util.UUID;
 
-/** Wraps the data keys of moved bytes anew, if the group that receives them no longer admits the version of their key. */
+/** Rewraps the data keys of moved bytes if the receiving group refuses the version of their wrapping key. */
 @FunctionalInterface
 public interface SealRenewals {
     /** @param context the encryption context of the bytes */

@@ -177,7 +177,7 @@ class SplitEventsTest {
         ResponseSink sink = new ResponseSink() {
             @Override
             public void write(PooledBuffer buffer) {
-                throw new UnsupportedOperationException();
+                throw new AssertionError("a watch writes no pooled buffers");
             }
 
             @Override
