@@ -12,6 +12,7 @@ import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.api.admin.AdminService;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.DeliveryParts;
+import io.coffer.gateway.api.bridge.S3Bridge;
 import io.coffer.gateway.api.console.ConsoleFiles;
 import io.coffer.gateway.api.console.SessionS3;
 import io.coffer.gateway.api.iam.IamActions;
@@ -62,6 +63,7 @@ final class ApiLayer {
 
     final RequestIds ids;
     final S3Service s3;
+    final S3Bridge bridge;
     final Serving serving;
     final ExchangeHandler s3Address;
     final ExchangeHandler sitesAddress;
@@ -87,6 +89,7 @@ final class ApiLayer {
         metering = new Metering(
                 features.usage, features.rateShares, access.overload, store.buckets::tenantOf, Metering.PATIENCE);
         s3 = s3();
+        bridge = new S3Bridge(s3);
         serving = serving();
         DeliveryHost delivery = delivery();
         FrontEnd challenges = new AcmeChallenges(features.acme);

@@ -22,6 +22,7 @@ import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.access.settings.ProfileChanges;
+import io.coffer.gateway.api.bridge.S3Bridge;
 import io.coffer.gateway.api.s3.ProtocolErrors;
 import io.coffer.gateway.api.s3.S3Settings;
 import io.coffer.gateway.core.audit.AuditLog;
@@ -204,6 +205,11 @@ public final class Gateway implements Measured {
     /** The authorities whose certificates clients may log in with; none if that is not offered. */
     public List<X509Certificate> clientAuthorities() {
         return sources.clientAuthorities();
+    }
+
+    /** Returns the S3 pipeline for front ends with their own listener. */
+    public S3Bridge bridge() {
+        return api.bridge;
     }
 
     public Identities identities() {

@@ -22,12 +22,16 @@ import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.settings.Holder;
+import io.coffer.gateway.api.bridge.S3Bridge;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.api.s3.S3Settings;
+import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.outbound.Outbound;
+import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.Level;
 import io.coffer.gateway.core.switches.Switch;
@@ -38,6 +42,8 @@ import io.coffer.gateway.store.kms.LocalRootKey;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.object.ObjectWriter;
 import io.coffer.metaserver.memory.MemoryMetadata;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -51,6 +57,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import software.amazon.awssdk.services.s3.S3Client;
 
 /** Whole gateways in front of one {@link MemoryMetadata}, with a clock that the test moves. Every object is kept in the metadata. */
 public final class MemoryGateways implements AutoCloseable {
@@ -167,6 +174,13 @@ public final class MemoryGateways implements AutoCloseable {
         private Client(Account account, RequestSigner signer) {
             this.account = account;
             this.signer = signer;
+        }
+
+        /** The account as the client of another protocol. */
+        public S3Client bridged() {
+            Identity identity = new Identity.Signed(account, "bridged");
+            ClientInfo peer = new ClientInfo(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), null);
+            return gateway.bridge().client(new S3Bridge.Sender(AuditEvent.Api.SFTP, peer, () -> identity));
         }
 
         /** The same account with a new key that a policy limits. */

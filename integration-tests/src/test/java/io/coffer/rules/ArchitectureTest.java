@@ -58,6 +58,7 @@ final class ArchitectureTest {
     private static final Set<String> NEIGHBOURS = Set.of(
             "minio uses s3", // Both are served at one address, and parse requests alike.
             "console uses s3", // It passes the requests of sessions to the same pipeline.
+            "bridge uses s3", // It passes the work of other protocols to the same pipeline.
             "admin uses web", // It sends downloads as a delivery host does.
             "alert uses health", // It announces the alarms.
             "acme uses domain", // It orders certificates for custom domains.

@@ -48,16 +48,26 @@ final class S3Audit {
     private static final int MAX_LIST_CHARS = 3000;
 
     private final AuditLog log;
+    private final AuditEvent.Api api;
     private final boolean deletions;
 
+    S3Audit(AuditLog log) {
+        this(log, AuditEvent.Api.S3, false);
+    }
+
     /** @param deletions whether every deletion of objects counts as a change */
-    S3Audit(AuditLog log, boolean deletions) {
+    private S3Audit(AuditLog log, AuditEvent.Api api, boolean deletions) {
+        this.api = api;
         this.log = log;
         this.deletions = deletions;
     }
 
     S3Audit withDeletions() {
-        return new S3Audit(log, true);
+        return new S3Audit(log, api, true);
+    }
+
+    S3Audit at(AuditEvent.Api other) {
+        return new S3Audit(log, other, deletions);
     }
 
     /** If the request is an administrative change, notes that in its outcome and returns an operation that also notes its document. */
@@ -121,18 +131,14 @@ final class S3Audit {
         return lists.stream().map(StringJoiner::toString).toList();
     }
 
-    private static AuditEvent.Builder begin(Outcome outcome, InetSocketAddress client) {
-        return AuditEvent.begin(
-                        AuditEvent.Api.S3,
-                        outcome.ids().requestId(),
-                        outcome.ids().nowMillis(),
-                        client)
+    private AuditEvent.Builder begin(Outcome outcome, InetSocketAddress client) {
+        return AuditEvent.begin(api, outcome.ids().requestId(), outcome.ids().nowMillis(), client)
                 .by(outcome.identity())
                 .operation(outcome.operation())
                 .target(outcome.target());
     }
 
-    private static AuditEvent.Builder event(Outcome outcome, InetSocketAddress client) {
+    private AuditEvent.Builder event(Outcome outcome, InetSocketAddress client) {
         AuditEvent.Builder event = begin(outcome, client);
         Change change = outcome.change();
         return change == null ? event.changesNothing() : change.describe(event);

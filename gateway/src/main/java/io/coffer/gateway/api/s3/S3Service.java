@@ -25,6 +25,7 @@ import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.bucket.NewBucketName;
+import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -128,7 +129,7 @@ public final class S3Service implements ExchangeHandler, Measured {
         this.gate = new SwitchGate(parts.switches(), parts.senders());
         this.responder = new Responder(settings);
         this.observer = parts.observer();
-        this.audit = new S3Audit(parts.audit(), false);
+        this.audit = new S3Audit(parts.audit());
         this.accessLog = new S3AccessLog(parts.accessLog(), parts.buckets(), parts.access());
         this.admission = new Admission(settings.maxInFlight(), parts.shares(), parts.buckets()::tenantOf);
         this.bodies = new BodyPolicies(parts.shares().documents());
@@ -138,7 +139,7 @@ public final class S3Service implements ExchangeHandler, Measured {
                 admission::available);
     }
 
-    private S3Service(S3Service shared, Parser parser, SenderCheck senders) {
+    private S3Service(S3Service shared, Parser parser, SenderCheck senders, S3Audit audit) {
         this.parser = parser;
         this.senders = senders;
         this.metrics = shared.metrics;
@@ -151,7 +152,7 @@ public final class S3Service implements ExchangeHandler, Measured {
         this.gate = shared.gate;
         this.responder = shared.responder;
         this.observer = shared.observer;
-        this.audit = shared.audit.withDeletions();
+        this.audit = audit;
         this.accessLog = shared.accessLog;
         this.admission = shared.admission;
         this.bodies = shared.bodies;
@@ -159,7 +160,12 @@ public final class S3Service implements ExchangeHandler, Measured {
 
     /** Returns the same pipeline, with the same limits and logs, for the requests of people in a browser. It also audits deletions of objects. */
     public ExchangeHandler through(Parser otherParser, SenderCheck otherSenders) {
-        return new S3Service(this, otherParser, otherSenders);
+        return new S3Service(this, otherParser, otherSenders, audit.withDeletions());
+    }
+
+    /** Returns the same pipeline for the translated requests of another protocol, whose name their audit records carry. */
+    public ExchangeHandler through(Parser otherParser, SenderCheck otherSenders, AuditEvent.Api protocol) {
+        return new S3Service(this, otherParser, otherSenders, audit.at(protocol));
     }
 
     @Override

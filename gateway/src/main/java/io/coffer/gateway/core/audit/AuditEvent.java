@@ -60,6 +60,8 @@ public record AuditEvent(
         STS,
         MINIO,
         KEYSTONE,
+        SWIFT,
+        SFTP,
         DELIVERY,
         WEBSITE
     }
