@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { isRefusal } from "../api/http";
 import { useBucket } from "../buckets/useBucket";
 import { LimitCards } from "../limits/LimitCards";
+import { IndexCard } from "../search/IndexCard";
 import { Failure } from "../ui/Failure";
 import { AccessLogs } from "./AccessLogs";
 import { Compression } from "./Compression";
@@ -49,6 +50,7 @@ export default function BucketSettings() {
         <LimitCards kind="bucket" name={bucket} />
         <Notifications />
         <Inventories />
+        <IndexCard />
         <Compression />
         <Tags />
       </Cards>

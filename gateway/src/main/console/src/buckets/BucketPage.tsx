@@ -12,6 +12,7 @@ import { useBucket } from "./useBucket";
 import { type Bucket, bucketAddress } from "./useBuckets";
 
 const Explorer = lazy(() => import("../explorer"));
+const BucketSearch = lazy(() => import("../search"));
 const BucketUsage = lazy(() => import("../usage/BucketUsage"));
 const Sharing = lazy(() => import("../sharing"));
 const BucketSettings = lazy(() => import("../bucket-settings"));
@@ -26,6 +27,7 @@ export function BucketPage() {
   const at = bucketAddress(name);
   const tabs = [
     { title: t.files, to: at },
+    { title: t.searchTab, to: `${at}/search` },
     { title: t.links, to: `${at}/links` },
     ...(bucket && may("GetUsageSeries") ? [{ title: common.usageReport, to: `${at}/usage` }] : []),
     { title: t.settings, to: `${at}/settings` },
@@ -35,6 +37,7 @@ export function BucketPage() {
       <Suspense key={name} fallback={<Skeleton height={200} />}>
         <Routes>
           <Route index element={<Files name={name} prefixes={bucket?.prefixes ?? []} />} />
+          <Route path="search" element={<BucketSearch />} />
           <Route path="links" element={<Sharing />} />
           <Route path="usage" element={<BucketUsage />} />
           <Route path="settings" element={<BucketSettings />} />

@@ -39,7 +39,7 @@ export const de: typeof en = {
   searched: (prefix) =>
     `Der Server hat nach Pfaden gesucht, die mit „${prefix}“ beginnen. Groß- und Kleinschreibung zählt.`,
   noMatch: "Kein Name beginnt so",
-  noMatchText: "Die Suche schaut weder ins Innere von Namen noch in Unterordner.",
+  noMatchText: "Dieses Feld schaut weder ins Innere von Namen noch in Unterordner. Dafür gibt es den Reiter Suche.",
   sortByName: "Nach Name sortieren",
   sortBySize: "Nach Größe sortieren",
   sortByDate: "Nach Änderungsdatum sortieren",

@@ -36,7 +36,7 @@ export const en = {
   searched: (prefix: string) =>
     `The server searched for paths that begin with “${prefix}”. The search is case-sensitive.`,
   noMatch: "No name begins with this text",
-  noMatchText: "The search does not look inside names or subfolders.",
+  noMatchText: "This field does not look inside names or subfolders. The tab Search does.",
   sortByName: "Sort by name",
   sortBySize: "Sort by size",
   sortByDate: "Sort by date modified",

@@ -36,7 +36,7 @@ export const ko: typeof en = {
   search: "접두사로 검색",
   searched: (prefix) => `서버에서 “${prefix}”(으)로 시작하는 경로를 검색했습니다. 대소문자를 구분합니다.`,
   noMatch: "이렇게 시작하는 이름이 없습니다",
-  noMatchText: "이름의 중간 부분과 하위 폴더는 검색하지 않습니다.",
+  noMatchText: "이름의 중간 부분과 하위 폴더는 검색하지 않습니다. 검색 탭을 사용하세요.",
   sortByName: "이름순 정렬",
   sortBySize: "크기순 정렬",
   sortByDate: "수정한 날짜순 정렬",

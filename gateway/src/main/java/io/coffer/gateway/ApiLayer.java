@@ -161,6 +161,7 @@ final class ApiLayer {
                 features.events.watches(),
                 features.replications,
                 new ReplicaReceiver(features.replications.site()),
+                features.searches,
                 parts.random()));
         SystemFiles files = new SystemFiles(
                 store.metadata,
@@ -285,6 +286,7 @@ final class ApiLayer {
                 features.usageReports,
                 features.quotas,
                 features.inventories,
+                features.searches,
                 features.branding,
                 features.events,
                 store.remotes,

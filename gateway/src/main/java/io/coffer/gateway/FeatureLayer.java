@@ -30,6 +30,7 @@ import io.coffer.gateway.feature.replication.link.Site;
 import io.coffer.gateway.feature.replication.pair.Pairs;
 import io.coffer.gateway.feature.replication.pair.ReplicatedObjects;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
+import io.coffer.gateway.feature.search.Searches;
 import io.coffer.gateway.feature.usage.StorageSampler;
 import io.coffer.gateway.feature.usage.TrafficRecorder;
 import io.coffer.gateway.feature.usage.UsageReports;
@@ -67,6 +68,7 @@ final class FeatureLayer {
     final Replications replications;
     final Adoptions adoptions;
     final Pairs pairs;
+    final Searches searches;
 
     FeatureLayer(Gateway.Settings settings, Gateway.Parts parts, StoreLayer store, AccessLayer access) {
         InstantSource clock = parts.clock();
@@ -151,6 +153,8 @@ final class FeatureLayer {
                 store.tiers.classes());
         ChangeLogs logs = new ChangeLogs(metadata, store.maps, store.bucketService);
         replications = new Replications(site, logs, rateShares::ofBandwidth, parts.random());
+        searches = new Searches(
+                metadata, site.subscriptions(), logs, parts.sealer().sealer());
         adoptions = new Adoptions(replications, logs);
         store.objects.adoptThrough(new FallThrough(site, adoptions));
         events = new BucketEvents(new BucketEvents.Parts(

@@ -161,6 +161,7 @@ public final class Gateway implements Measured {
                         features.events,
                         features.replications,
                         features.pairs,
+                        features.searches,
                         api.s3)
                 .forEach(metrics::include);
         metrics.include(access.overload, "queue", "overload");
@@ -283,12 +284,14 @@ public final class Gateway implements Measured {
         AutoCloseable events = features.events.start(scheduler, self, share);
         AutoCloseable replication = features.replications.start(scheduler, self, share);
         AutoCloseable adoption = features.adoptions.start(scheduler, self, share);
+        AutoCloseable indexing = features.searches.start(scheduler, self, share);
         Scheduler.Running others = scheduler.start(jobs);
         return () -> {
             try (logs) {
                 events.close();
                 replication.close();
                 adoption.close();
+                indexing.close();
                 inventories.close();
                 coding.close();
                 store.rewriting.shutdownNow();

@@ -31,6 +31,7 @@ import io.coffer.gateway.api.s3.operation.bucket.PutBucketAcl;
 import io.coffer.gateway.api.s3.operation.bucket.PutBucketPolicy;
 import io.coffer.gateway.api.s3.operation.bucket.PutBucketVersioning;
 import io.coffer.gateway.api.s3.operation.bucket.ResourceTags;
+import io.coffer.gateway.api.s3.operation.bucket.SearchObjects;
 import io.coffer.gateway.api.s3.operation.multipart.AbortMultipartUpload;
 import io.coffer.gateway.api.s3.operation.multipart.CompleteMultipartUpload;
 import io.coffer.gateway.api.s3.operation.multipart.CreateMultipartUpload;
@@ -70,6 +71,7 @@ import io.coffer.gateway.feature.event.Watches;
 import io.coffer.gateway.feature.inventory.Inventories;
 import io.coffer.gateway.feature.replication.Replications;
 import io.coffer.gateway.feature.replication.link.ReplicaReceiver;
+import io.coffer.gateway.feature.search.Searches;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
@@ -120,6 +122,7 @@ public final class OperationCatalog {
             Watches watches,
             Replications replications,
             ReplicaReceiver receiver,
+            Searches searches,
             Supplier<RandomGenerator> random) {}
 
     /** @param limits what of it isn't offered; empty when all of it is */
@@ -163,8 +166,8 @@ public final class OperationCatalog {
         offer(new PutBucketVersioning(buckets, parts.buckets(), parts.documents()), "no MFA delete");
         offerAccess(parts, buckets, accounts, lists);
         offer(new ListObjects(metadata, buckets, objects.list()), "");
-        offer(new ListObjectsV2(metadata, buckets, objects.list()), "");
-        offer(new ListObjectVersions(metadata, buckets, objects.list()), "");
+        offer(new ListObjectsV2(metadata, buckets, objects.list(), parts.access()), "");
+        offer(new ListObjectVersions(metadata, buckets, objects.list(), parts.access()), "");
 
         PutObject put = new PutObject(objects, buckets, described, expiry);
         offer(new PostObject(put), WRITE_LIMITS);
@@ -233,6 +236,9 @@ public final class OperationCatalog {
         extend(
                 new DescribeReplicas(buckets, parts.receiver()),
                 "Coffer: describes a destination bucket to another Coffer");
+        extend(
+                new SearchObjects(buckets, parts.searches(), parts.access()),
+                "Coffer: [finds objects](../use/search.md) by tags, metadata, size, date and name");
         minio = new MinioReplicas(objects, buckets, described, parts.access());
         for (Operation tags : new ResourceTags(metadata, buckets, parts.documents(), parts.buckets()).operations()) {
             extend(tags, "Amazon's [S3 Control](dialects.md#other-apis), for the tags of buckets");

@@ -24,6 +24,7 @@ public final class CatalogFixture {
             null,
             null,
             null,
+            null,
             null));
 
     private CatalogFixture() {}

@@ -93,6 +93,7 @@ class PrivilegeMatrixTest {
             ListObjectVersions                          s3:ListBucketVersions bucket:READ
             ListObjects                                 s3:ListBucket bucket:READ
             ListObjectsV2                               s3:ListBucket bucket:READ
+            SearchObjects                               s3:ListBucket bucket:READ
             ListParts                                   s3:ListMultipartUploadParts -
             ListTagsForResource                         s3:ListTagsForResource -
             PostObject                                  s3:PutObject bucket:WRITE

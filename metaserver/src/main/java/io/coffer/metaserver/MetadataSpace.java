@@ -12,6 +12,7 @@ import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.TransferCommand;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
+import io.coffer.common.metadata.search.UpdateSearchIndex;
 import io.coffer.common.metadata.split.SplitCommand;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.usage.UsageCommand;
@@ -171,6 +172,7 @@ final class MetadataSpace {
             case UploadCommand<?> aboutUploads -> !(aboutUploads instanceof UploadCommand.AbortUpload);
             case PartitionCommand.OpenPartition _,
                     RenewSeals _,
+                    UpdateSearchIndex _,
                     SplitCommand.ForkGroup _,
                     UsageCommand.RecordTraffic _,
                     RewriteCommand.ReplaceRuns _,

@@ -102,6 +102,7 @@ public enum JobKind {
             "Carries out the deletions that a disk has missed while it was away."),
     REWRAP(Ownership.LEASE, Pause.ALLOWED, "rows", "Wraps data keys with the newest version of their master key."),
     ROOT_KEY_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks the root keys and renews their tokens."),
+    SEARCH_INDEX(Ownership.SHARE, Pause.ALLOWED, "", "Builds, updates and removes the search indexes of buckets."),
     TIER_MOVES(
             Ownership.SHARE, Pause.ALLOWED, "", "Moves the bytes of objects to the places of their storage classes."),
     TIER_RESTORES(Ownership.SHARE, Pause.ALLOWED, "", "Fetches the archived objects that clients have asked for."),

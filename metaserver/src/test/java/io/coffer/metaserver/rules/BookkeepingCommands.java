@@ -12,6 +12,7 @@ import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.SetAllowance;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.replica.SourceEntry;
+import io.coffer.common.metadata.search.UpdateSearchIndex;
 import io.coffer.common.metadata.split.Fork;
 import io.coffer.common.metadata.split.SplitCommand;
 import io.coffer.metaserver.machine.TestGroup;
@@ -43,6 +44,7 @@ final class BookkeepingCommands {
                         random.get().nextInt(1000),
                         List.of(
                                 new Subscription("hook", ByteBuffer.allocate(0)),
+                                new Subscription(Subscription.SEARCH, ByteBuffer.allocate(1), true, 0),
                                 new Subscription(SourceEntry.CONSUMER, ByteBuffer.allocate(0)))));
         all.put(
                 ChangeCommand.AdvanceCursor.class,
@@ -68,6 +70,9 @@ final class BookkeepingCommands {
                         0,
                         random.get().nextInt(1000)));
         all.put(ReplicaCommand.ForgetSeen.class, () -> new ReplicaCommand.ForgetSeen(BUCKET));
+        all.put(
+                UpdateSearchIndex.class,
+                () -> new UpdateSearchIndex(BUCKET, random.get().nextInt(100)));
         all.put(SplitCommand.BeginCut.class, () -> new SplitCommand.BeginCut(PARTITION, ""));
         all.put(
                 SplitCommand.CountCut.class,

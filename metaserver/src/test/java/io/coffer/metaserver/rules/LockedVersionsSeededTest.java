@@ -182,6 +182,7 @@ class LockedVersionsSeededTest {
     // What is locked
 
     private void lockAnother() throws RefusedException {
+        group.pass(DAY); // The claim of a rename would refuse the write.
         group.tell(settings(Versioning.ENABLED, true));
         String key = key();
         ExtentSlice plain = group.extent(StateLimits.MIN_PART_BYTES).withSeal(seal(SEALED_WITH));

@@ -19,6 +19,9 @@ public record Subscription(String consumer, ByteBuffer definition, boolean scans
 
     public static final int LANES = 16;
 
+    /** The consumer that keeps the bucket's search index. Its cursor outlasts its subscription, until the rows of the index are deleted. */
+    public static final String SEARCH = "search";
+
     public Subscription(String consumer, ByteBuffer definition) {
         this(consumer, definition, false, 0);
     }

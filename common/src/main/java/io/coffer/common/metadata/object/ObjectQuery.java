@@ -71,6 +71,7 @@ public sealed interface ObjectQuery<R extends Reply> extends BucketGroupQuery<R>
      * @param delimiter empty for none
      * @param after exclusive start: a key, or a common prefix, all of whose keys are skipped; empty for the beginning
      * @param limit at most {@link #MAX_PAGE}; objects and prefixes together
+     * @param attributes whether all of them are wanted, not the storage class alone
      * @param resume what the answer before said, if it wasn't through; {@link #BEGIN} to begin; null if only whole pages are wanted,
      *     however many deleted rows they take
      */
@@ -80,15 +81,17 @@ public sealed interface ObjectQuery<R extends Reply> extends BucketGroupQuery<R>
             String delimiter,
             String after,
             int limit,
+            boolean attributes,
             @Nullable ByteBuffer resume)
             implements ObjectQuery<ObjectsPage> {
         public ListObjects(PartitionRef partition, String prefix, String delimiter, String after, int limit) {
-            this(partition, prefix, delimiter, after, limit, null);
+            this(partition, prefix, delimiter, after, limit, false, null);
         }
 
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
             QueryMessages.ListObjects.Builder m = envelope.getListObjectsBuilder()
+                    .setAttributes(attributes)
                     .setPartition(partition.toMessage())
                     .setPrefix(prefix)
                     .setDelimiter(delimiter)
@@ -106,6 +109,7 @@ public sealed interface ObjectQuery<R extends Reply> extends BucketGroupQuery<R>
                     m.getDelimiter(),
                     m.getAfter(),
                     m.getLimit(),
+                    m.getAttributes(),
                     m.hasResume() ? m.getResume().asReadOnlyByteBuffer() : null);
         }
     }

@@ -96,6 +96,10 @@ import io.coffer.common.metadata.rewrite.ListRevisits;
 import io.coffer.common.metadata.rewrite.Revisit;
 import io.coffer.common.metadata.rewrite.RevisitsReply;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
+import io.coffer.common.metadata.search.SearchIndexState;
+import io.coffer.common.metadata.search.SearchPage;
+import io.coffer.common.metadata.search.SearchQuery;
+import io.coffer.common.metadata.search.UpdateSearchIndex;
 import io.coffer.common.metadata.split.Fork;
 import io.coffer.common.metadata.split.GetSplitStatus;
 import io.coffer.common.metadata.split.LayoutCommand;
@@ -279,6 +283,7 @@ public final class MetadataCodec {
             case DROP_ABSENT -> ReplicaCommand.DropAbsent.fromMessage(m.getDropAbsent());
             case FORGET_SEEN ->
                 new ReplicaCommand.ForgetSeen(new BucketId(m.getForgetSeen().getBucket()));
+            case UPDATE_SEARCH_INDEX -> UpdateSearchIndex.fromMessage(m.getUpdateSearchIndex());
             case COMMAND_NOT_SET -> throw new IllegalArgumentException("an unknown or empty command");
         };
     }
@@ -374,6 +379,8 @@ public final class MetadataCodec {
                 new ChangeQuery.GetChangeLog(new BucketId(m.getGetChangeLog().getBucket()));
             case READ_PROGRESS -> ChangeQuery.ReadProgress.fromMessage(m.getReadProgress());
             case FIND_SEEN -> FindSeen.fromMessage(m.getFindSeen());
+            case GET_SEARCH_INDEX -> SearchQuery.GetSearchIndex.fromMessage(m.getGetSearchIndex());
+            case FIND_OBJECTS -> SearchQuery.FindObjects.fromMessage(m.getFindObjects());
             case QUERY_NOT_SET -> throw new IllegalArgumentException("an unknown or empty query");
         };
     }
@@ -454,6 +461,8 @@ public final class MetadataCodec {
             case CHANGE_LOGS -> ChangeLogsReply.fromMessage(m.getChangeLogs());
             case CURSOR -> ChangeCursor.fromMessage(m.getCursor());
             case SEEN -> new FindSeen.Seen(m.getSeen().getVersionsList());
+            case SEARCH_INDEX -> SearchIndexState.fromMessage(m.getSearchIndex());
+            case SEARCH_PAGE -> SearchPage.fromMessage(m.getSearchPage());
             case REPLY_NOT_SET -> throw new IllegalArgumentException("an unknown or empty reply");
         };
     }

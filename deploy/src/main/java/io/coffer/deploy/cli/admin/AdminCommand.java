@@ -66,6 +66,7 @@ public final class AdminCommand implements Callable<Integer> {
             DomainCommand.class,
             EventCommand.class,
             InventoryCommand.class,
+            SearchCommand.class,
             RemoteCommand.class,
             AdoptCommand.class,
             ReplicationCommand.class,

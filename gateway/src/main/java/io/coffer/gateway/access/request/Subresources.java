@@ -21,6 +21,7 @@ public final class Subresources {
             "append",
             "attributes",
             "coffer-replica",
+            "coffer-search",
             "compose",
             "cors",
             "delete",

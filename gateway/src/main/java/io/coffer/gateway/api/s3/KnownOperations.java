@@ -108,6 +108,7 @@ final class KnownOperations {
             OBJECT PUT uploadId UploadPart
             BUCKET DELETE force_delete ForceDeleteBucket
             BUCKET GET events ListenBucketNotification
+            BUCKET GET coffer-search SearchObjects
             BUCKET POST coffer-replica DescribeReplicas
             OBJECT POST coffer-replica PostReplica
             OBJECT PUT append AppendObject

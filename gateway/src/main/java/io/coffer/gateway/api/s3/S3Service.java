@@ -73,7 +73,7 @@ public final class S3Service implements ExchangeHandler, Measured {
 
     /** Operations on buckets that partitions answer. */
     static final Set<String> LISTINGS =
-            Set.of("ListObjects", "ListObjectsV2", "ListObjectVersions", "ListMultipartUploads");
+            Set.of("ListObjects", "ListObjectsV2", "ListObjectVersions", "ListMultipartUploads", "SearchObjects");
 
     private static final String CREATE_BUCKET = "s3:CreateBucket";
     private static final String PUT_OBJECT = "s3:PutObject";
@@ -470,7 +470,7 @@ public final class S3Service implements ExchangeHandler, Measured {
     }
 
     private static RequestClass classOf(OperationSpec spec, String method) {
-        if (spec.name().startsWith("List")) {
+        if (spec.name().startsWith("List") || LISTINGS.contains(spec.name())) {
             return RequestClass.LIST;
         }
         return switch (method) {

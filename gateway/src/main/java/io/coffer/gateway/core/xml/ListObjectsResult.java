@@ -81,6 +81,7 @@ public record ListObjectsResult(
             listing.owner(object.owner(), canonicalIds);
         }
         xml.element("StorageClass", ListingXml.storageClass(object));
+        listing.attributes(object);
         xml.close("Contents");
     }
 }

@@ -69,6 +69,7 @@ public record ListVersionsResult(
         listing.owner(version.owner(), canonicalIds);
         if (!version.deleteMarker()) {
             xml.element("StorageClass", ListingXml.storageClass(version));
+            listing.attributes(version);
         }
         xml.close(element);
     }

@@ -2,15 +2,26 @@ package io.coffer.gateway.core.xml;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Reply.Entry;
+import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.gateway.core.header.TagSet;
+import io.coffer.gateway.core.header.TaggingHeader;
 import io.coffer.gateway.core.header.UriEncoding;
+import io.coffer.gateway.core.header.UserMetadata;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** What the listings of a bucket have in common: names that may be url-encoded, owners, common prefixes. */
 final class ListingXml {
+    private static final String STORAGE_CLASS = "x-amz-storage-class";
+    private static final Pattern ELEMENT_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9._-]*");
+    private static final Pattern NOT_IN_XML = Pattern.compile("[\\x00-\\x1f\\x{fffe}\\x{ffff}]");
+
     private final XmlWriter xml;
     private final boolean urlEncoded;
 
@@ -52,8 +63,36 @@ final class ListingXml {
         xml.open("Owner").element("ID", canonicalIds.apply(account)).close("Owner");
     }
 
+    /** MinIO's elements for the content headers, user metadata and tags. A version has them only if its listing has asked for them. */
+    void attributes(ObjectVersion object) {
+        ObjectAttributes attributes = object.attributes();
+        int classes = attributes.headers().containsKey(STORAGE_CLASS) ? 1 : 0;
+        if (attributes.headers().size() > classes || !attributes.userMetadata().isEmpty()) {
+            Map<String, String> all = new TreeMap<>(attributes.headers());
+            all.remove(STORAGE_CLASS);
+            attributes.userMetadata().forEach((name, value) -> all.put(canonical(UserMetadata.PREFIX + name), value));
+            all.keySet().removeIf(ELEMENT_NAME.asMatchPredicate().negate());
+            xml.open("UserMetadata");
+            all.forEach((name, value) ->
+                    xml.element(name, NOT_IN_XML.matcher(value).find() ? UserMetadata.encode(value) : value));
+            xml.close("UserMetadata");
+        }
+        if (!attributes.tags().isEmpty()) {
+            xml.element("UserTags", TaggingHeader.format(new TagSet(new TreeMap<>(attributes.tags()))));
+        }
+    }
+
+    /** The spelling of headers in Go, by which {@code mc} looks them up. */
+    private static String canonical(String name) {
+        char[] letters = name.toCharArray();
+        for (int i = 0; i < letters.length; i++) {
+            letters[i] = i == 0 || letters[i - 1] == '-' ? Character.toUpperCase(letters[i]) : letters[i];
+        }
+        return new String(letters);
+    }
+
     static String storageClass(ObjectVersion object) {
-        return object.attributes().headers().getOrDefault("x-amz-storage-class", "STANDARD");
+        return object.attributes().headers().getOrDefault(STORAGE_CLASS, "STANDARD");
     }
 
     <T> void commonPrefixes(List<Entry<T>> entries) {

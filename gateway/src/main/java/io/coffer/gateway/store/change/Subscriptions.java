@@ -58,7 +58,7 @@ public record Subscriptions(BucketService buckets, BucketDocuments documents) {
                 throw new RequestException(
                         RequestError.INVALID_ARGUMENT,
                         "A bucket can have at most " + Subscription.MAX_PER_BUCKET
-                                + " event targets and replication destinations together.");
+                                + " event targets and replication destinations together. Its search index counts as one of them.");
             }
             return Subscription.encode(after);
         });

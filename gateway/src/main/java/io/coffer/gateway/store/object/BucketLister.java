@@ -45,6 +45,13 @@ public final class BucketLister {
     /** A page of current objects; parameters as in {@link ObjectQuery.ListObjects}. */
     public Page<ObjectVersion> objects(Bucket bucket, String prefix, String delimiter, String after, int limit)
             throws RequestException {
+        return objects(bucket, prefix, delimiter, after, limit, false);
+    }
+
+    /** @param attributes whether all of them are wanted, not the storage class alone */
+    public Page<ObjectVersion> objects(
+            Bucket bucket, String prefix, String delimiter, String after, int limit, boolean attributes)
+            throws RequestException {
         return adopted.list(
                 bucket,
                 prefix,
@@ -52,16 +59,23 @@ public final class BucketLister {
                 after,
                 limit,
                 false,
-                () -> ownObjects(bucket, prefix, delimiter, after, limit));
+                () -> ownObjects(bucket, prefix, delimiter, after, limit, attributes));
     }
 
-    private Page<ObjectVersion> ownObjects(Bucket bucket, String prefix, String delimiter, String after, int limit)
+    private Page<ObjectVersion> ownObjects(
+            Bucket bucket, String prefix, String delimiter, String after, int limit, boolean attributes)
             throws RequestException {
         return pages(bucket, prefix, delimiter, after, limit, ObjectVersion::key, asked -> {
             ObjectsPage page = metadata.query(
                     asked.group(),
                     new ObjectQuery.ListObjects(
-                            asked.partition(), prefix, delimiter, asked.after(), asked.limit(), asked.resume()));
+                            asked.partition(),
+                            prefix,
+                            delimiter,
+                            asked.after(),
+                            asked.limit(),
+                            attributes,
+                            asked.resume()));
             return new Part<>(page.entries(), page.truncated(), page.resume());
         });
     }
@@ -75,6 +89,19 @@ public final class BucketLister {
             @Nullable VersionSelector afterVersion,
             int limit)
             throws RequestException {
+        return versions(bucket, prefix, delimiter, after, afterVersion, limit, false);
+    }
+
+    /** @param attributes whether all of them are wanted, not the storage class alone */
+    public Page<ObjectVersion> versions(
+            Bucket bucket,
+            String prefix,
+            String delimiter,
+            String after,
+            @Nullable VersionSelector afterVersion,
+            int limit,
+            boolean attributes)
+            throws RequestException {
         if (afterVersion != null) {
             ObjectLookup.requireKnown(metadata, bucket, afterVersion);
         }
@@ -85,10 +112,10 @@ public final class BucketLister {
                 after,
                 limit,
                 true,
-                () -> versions(bucket, prefix, delimiter, after, afterVersion, limit, false));
+                () -> ownVersions(bucket, prefix, delimiter, after, afterVersion, limit, attributes));
     }
 
-    Page<ObjectVersion> versions(
+    Page<ObjectVersion> ownVersions(
             Bucket bucket,
             String prefix,
             String delimiter,

@@ -57,7 +57,7 @@ public final class StoredVersions {
             throws RequestException {
         VersionSelector after = afterVersion == 0 ? null : new VersionSelector.Exact(new VersionId(afterVersion));
         List<ObjectVersion> versions = new ArrayList<>();
-        for (Entry<ObjectVersion> entry : lister.versions(bucket, prefix, "", afterKey, after, limit, true)
+        for (Entry<ObjectVersion> entry : lister.ownVersions(bucket, prefix, "", afterKey, after, limit, true)
                 .entries()) {
             if (entry instanceof Entry.Item<ObjectVersion>(ObjectVersion version)) {
                 versions.add(version);

@@ -71,6 +71,7 @@ import io.coffer.gateway.feature.replication.adopt.Adoptions;
 import io.coffer.gateway.feature.replication.link.Site;
 import io.coffer.gateway.feature.replication.pair.Pairs;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
+import io.coffer.gateway.feature.search.Searches;
 import io.coffer.gateway.feature.usage.UsageReports;
 import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.change.ChangeLogs;
@@ -278,6 +279,11 @@ abstract class AdminFixture {
                     _ -> null,
                     clock,
                     () -> random)),
+            new Searches(
+                    metadata,
+                    replications.site().subscriptions(),
+                    new ChangeLogs(metadata, new ClusterMapCache(metadata, clock), buckets),
+                    sealer.sealer()),
             new StoredBranding(metadata, clock),
             new BucketEvents(new BucketEvents.Parts(
                     metadata,

@@ -256,6 +256,11 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FOR       GET inventories
             FORTAL    GET buckets/lab-data/inventories
             FOTAL     POST buckets/lab-data/inventories/i/run
+            FAL       GET buckets/lab-data/search?tag=a
+            FORTAL    GET buckets/lab-data/search-index
+            FOTAL     PUT buckets/lab-data/search-index
+            FOTAL     POST buckets/lab-data/search-index/rebuild
+            FOTAL     DELETE buckets/lab-data/search-index
             FOR       GET event-targets
             F         PUT event-targets/t {'url':'kafka://broker/topic'}
             F         DELETE event-targets/t

@@ -75,6 +75,7 @@ public final class PartitionRules {
             tx.put(BucketRows.PARTITIONS, Keys.partition(c.partition()), stored.withLogged(true));
         }
         BucketLog.setClosed(tx, stamp, c.bucket(), stored.closed());
+        BucketLog.narrow(tx, stamp, c.bucket(), stored.partition());
         return ChangeRules.apply(tx, stamp, c);
     }
 

@@ -112,7 +112,10 @@ public final class BucketLog {
     /** Limits a log to the keys of the partition that a cut has left in this group. */
     public static void narrow(Transaction tx, Stamp stamp, BucketId bucket, Partition partition) {
         BucketLog log = new BucketLog(tx, bucket);
-        log.row.setStartKey(partition.startKey()).setEndKey(partition.endKey());
+        if (!partition.startKey().equals(log.startKey()) || !partition.endKey().equals(log.endKey())) {
+            log.row.setStartKey(partition.startKey()).setEndKey(partition.endKey());
+            log.cursors.computeIfPresent(Subscription.SEARCH, (_, cursor) -> cursor.wokenAt(1));
+        }
         log.save(tx, stamp, false);
     }
 
@@ -129,7 +132,7 @@ public final class BucketLog {
     public static void end(Transaction tx, Stamp stamp, BucketId bucket) {
         BucketLog log = new BucketLog(tx, bucket);
         log.subscribe(tx, Long.MAX_VALUE, List.of());
-        log.cursors.clear();
+        log.cursors.values().removeIf(ChangeCursor::watch);
         log.save(tx, stamp, false);
     }
 
@@ -149,6 +152,14 @@ public final class BucketLog {
 
     long last() {
         return row.getLast();
+    }
+
+    String startKey() {
+        return row.getStartKey();
+    }
+
+    String endKey() {
+        return row.getEndKey();
     }
 
     boolean isClosed() {
@@ -197,7 +208,11 @@ public final class BucketLog {
         before.keySet().removeAll(cursors.keySet());
         for (String removed : before.keySet()) {
             tx.delete(ChangeRows.DEFINITIONS, ChangeRows.definition(bucket, removed));
-            tx.delete(ChangeRows.DEFINITIONS, ChangeRows.progress(bucket, removed));
+            if (removed.equals(Subscription.SEARCH)) {
+                cursors.put(removed, Objects.requireNonNull(before.get(removed)).wokenAt(1));
+            } else {
+                tx.delete(ChangeRows.DEFINITIONS, ChangeRows.progress(bucket, removed));
+            }
             row.getRedefinedList()
                     .forEach(end -> tx.delete(ChangeRows.DEFINITIONS, ChangeRows.definition(bucket, removed, end)));
         }

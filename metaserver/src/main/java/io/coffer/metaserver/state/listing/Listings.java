@@ -35,7 +35,7 @@ public final class Listings {
         if (range.isEmpty()) {
             return new ObjectsPage(List.of(), false, "");
         }
-        try (ObjectCursor objects = new ObjectCursor(reader, range, stop(q.resume()), steps)) {
+        try (ObjectCursor objects = new ObjectCursor(reader, range, q.attributes(), stop(q.resume()), steps)) {
             Rollup.Page<ObjectVersion> page = rollup.page(objects);
             return new ObjectsPage(page.entries(), page.truncated(), page.last(), page.resume());
         }

@@ -22,10 +22,13 @@ final class ObjectCursor implements LineCursor<ObjectVersion> {
      * @param resume where an earlier one stopped; null to begin
      * @param steps after which it stops; null for never
      */
-    ObjectCursor(Reader reader, KeyRange range, byte @Nullable [] resume, @Nullable Steps steps) {
+    ObjectCursor(Reader reader, KeyRange range, boolean attributes, byte @Nullable [] resume, @Nullable Steps steps) {
         bucket = range.bucket();
         rows = reader.scan(
-                ObjectRows.OBJECT_SUMMARIES, KeyRange.later(range.objectsFrom(), resume), range.objectsTo(), steps);
+                attributes ? ObjectRows.OBJECT_HEADS : ObjectRows.OBJECT_SUMMARIES,
+                KeyRange.later(range.objectsFrom(), resume),
+                range.objectsTo(),
+                steps);
         key = readKey();
     }
 

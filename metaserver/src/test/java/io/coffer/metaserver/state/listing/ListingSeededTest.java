@@ -293,8 +293,8 @@ class ListingSeededTest {
 
     private Answer objects(TestGroup group, Part part, Ask ask) throws RefusedException {
         Answered<ObjectVersion> page = whole(ask.limit(), (limit, resume) -> {
-            ObjectsPage one = group.ask(
-                    new ObjectQuery.ListObjects(part.ref(), ask.prefix(), ask.delimiter(), ask.after(), limit, resume));
+            ObjectsPage one = group.ask(new ObjectQuery.ListObjects(
+                    part.ref(), ask.prefix(), ask.delimiter(), ask.after(), limit, false, resume));
             return new Answered<>(one.entries(), one.truncated(), one.resume());
         });
         return new Answer(

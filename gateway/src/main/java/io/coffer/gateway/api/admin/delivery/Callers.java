@@ -31,6 +31,7 @@ import io.coffer.gateway.core.policy.Verdict;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.delivery.link.Pass;
+import io.coffer.gateway.feature.search.Disclosure;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * What a caller may do with a bucket. Operators and the administrators of its tenant manage it by their role. To read objects, or to let
  * others read them, takes S3's permission; only a full operator does without. Thread-safe.
  */
-final class Callers {
+public final class Callers {
     private static final String READ = "s3:GetObject";
     private static final String LIST = "s3:ListBucket";
 
@@ -50,7 +51,7 @@ final class Callers {
     private final AccessCheck access;
     private final FolderAccess folders;
 
-    Callers(AdminParts parts, AdminScopeCheck reach) {
+    public Callers(AdminParts parts, AdminScopeCheck reach) {
         this.parts = parts;
         this.reach = reach;
         this.buckets = new NamedBuckets(parts, reach);
@@ -73,7 +74,7 @@ final class Callers {
     }
 
     /** The same for a caller who must be allowed to list a folder. AccessDenied. */
-    Call ofLister(AdminRequest request, String prefix) throws AdminException, RequestException {
+    public Call ofLister(AdminRequest request, String prefix) throws AdminException, RequestException {
         Call call = ofAny(request);
         if (call.lists(prefix)) {
             return call;
@@ -97,7 +98,7 @@ final class Callers {
     }
 
     /** One caller at one bucket. */
-    final class Call {
+    public final class Call {
         private final AdminRequest request;
         private final Request signed;
         private final Bucket bucket;
@@ -110,7 +111,7 @@ final class Callers {
             this.switches = switches;
         }
 
-        Bucket bucket() {
+        public Bucket bucket() {
             return bucket;
         }
 
@@ -176,6 +177,24 @@ final class Callers {
             }
             Target target = new Target.BucketTarget(bucket.name());
             return access.ask(new AccessQuestion(listing, Set.of(LIST), target, bucket, null)) != null;
+        }
+
+        /** What the caller may learn of the tags and metadata of objects. */
+        public Disclosure disclosure() {
+            if (!isFullOperator() || isOfOwner()) {
+                return Disclosure.to(signed, bucket, access);
+            }
+            return new Disclosure(new Disclosure.Permissions() {
+                @Override
+                public boolean allowsAll(String action, String prefix) throws RequestException {
+                    return folders.samples(signed, bucket, prefix).stream().noneMatch(key -> isDenied(action, key));
+                }
+
+                @Override
+                public @Nullable Permit ask(String action, String key, @Nullable String versionId) {
+                    return isDenied(action, key) ? null : Permit.ANY;
+                }
+            });
         }
 
         /** Whether the caller may read all that is or will be under a prefix. */

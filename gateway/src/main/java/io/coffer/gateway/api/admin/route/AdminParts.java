@@ -32,6 +32,7 @@ import io.coffer.gateway.feature.replication.Replications;
 import io.coffer.gateway.feature.replication.adopt.Adoptions;
 import io.coffer.gateway.feature.replication.pair.Pairs;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
+import io.coffer.gateway.feature.search.Searches;
 import io.coffer.gateway.feature.usage.UsageReports;
 import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.kms.KeyStore;
@@ -94,6 +95,7 @@ public record AdminParts(
         UsageReports usage,
         Quotas quotas,
         Inventories inventories,
+        Searches searches,
         StoredBranding branding,
         BucketEvents events,
         Remotes remotes,

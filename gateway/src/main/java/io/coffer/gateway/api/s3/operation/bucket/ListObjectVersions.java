@@ -5,6 +5,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.access.grants.Owners;
+import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.ListParameters;
@@ -36,11 +37,13 @@ public final class ListObjectVersions implements Operation {
     private final MetadataService metadata;
     private final Buckets buckets;
     private final BucketLister lister;
+    private final AccessCheck access;
 
-    public ListObjectVersions(MetadataService metadata, Buckets buckets, BucketLister lister) {
+    public ListObjectVersions(MetadataService metadata, Buckets buckets, BucketLister lister, AccessCheck access) {
         this.metadata = metadata;
         this.buckets = buckets;
         this.lister = lister;
+        this.access = access;
     }
 
     @Override
@@ -55,7 +58,8 @@ public final class ListObjectVersions implements Operation {
         String versionMarker = ListParameters.text(request, VERSION_MARKER);
         VersionSelector afterVersion = afterVersion(keyMarker, versionMarker);
         Bucket bucket = buckets.of(request);
-        BucketLister.Page<ObjectVersion> page = listing.versions(lister, bucket, keyMarker, afterVersion);
+        BucketLister.Page<ObjectVersion> page = listing.versions(
+                lister, bucket, keyMarker, afterVersion, ObjectListing.disclosure(request, bucket, access));
         Owners owners = Owners.ofObjects(metadata, request.identity(), bucket, ObjectListing.owners(page));
         return S3Response.xml(
                 200,

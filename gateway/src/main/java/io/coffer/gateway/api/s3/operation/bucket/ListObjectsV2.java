@@ -4,6 +4,7 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.access.grants.Owners;
+import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.ContinuationToken;
@@ -33,11 +34,13 @@ public final class ListObjectsV2 implements Operation {
     private final MetadataService metadata;
     private final Buckets buckets;
     private final BucketLister lister;
+    private final AccessCheck access;
 
-    public ListObjectsV2(MetadataService metadata, Buckets buckets, BucketLister lister) {
+    public ListObjectsV2(MetadataService metadata, Buckets buckets, BucketLister lister, AccessCheck access) {
         this.metadata = metadata;
         this.buckets = buckets;
         this.lister = lister;
+        this.access = access;
     }
 
     @Override
@@ -51,7 +54,8 @@ public final class ListObjectsV2 implements Operation {
         String token = request.query().first("continuation-token");
         String startAfter = request.query().first("start-after");
         Bucket bucket = buckets.of(request);
-        BucketLister.Page<ObjectVersion> page = listing.page(lister, bucket, after(token, startAfter));
+        BucketLister.Page<ObjectVersion> page = listing.page(
+                lister, bucket, after(token, startAfter), ObjectListing.disclosure(request, bucket, access));
         String next = page.truncated() ? ContinuationToken.of(ObjectListing.last(page)) : null;
         return S3Response.xml(
                 200,

@@ -5,11 +5,16 @@ import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.ListParameters;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.VersionIds;
+import io.coffer.gateway.feature.search.Disclosure;
 import io.coffer.gateway.store.object.BucketLister;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +39,51 @@ record ObjectListing(String prefix, @Nullable String delimiter, boolean urlEncod
         return lister.objects(bucket, prefix, delimiterOrEmpty(), after, limit);
     }
 
+    /** The same, with the tags and metadata that a disclosure allows if there is one. */
+    BucketLister.Page<ObjectVersion> page(
+            BucketLister lister, Bucket bucket, String after, @Nullable Disclosure disclosure) throws RequestException {
+        return disclosed(
+                lister.objects(bucket, prefix, delimiterOrEmpty(), after, limit, disclosure != null),
+                disclosure,
+                false);
+    }
+
     /** A page of versions. */
     BucketLister.Page<ObjectVersion> versions(
-            BucketLister lister, Bucket bucket, String marker, @Nullable VersionSelector afterVersion)
+            BucketLister lister,
+            Bucket bucket,
+            String marker,
+            @Nullable VersionSelector afterVersion,
+            @Nullable Disclosure disclosure)
             throws RequestException {
-        return lister.versions(bucket, prefix, delimiterOrEmpty(), behind(marker), afterVersion, limit);
+        return disclosed(
+                lister.versions(
+                        bucket, prefix, delimiterOrEmpty(), behind(marker), afterVersion, limit, disclosure != null),
+                disclosure,
+                true);
+    }
+
+    /** Null unless the request asks for tags and metadata, as MinIO's clients do. */
+    static @Nullable Disclosure disclosure(Request request, Bucket bucket, AccessCheck access) {
+        return "true".equals(request.query().first("metadata")) ? Disclosure.to(request, bucket, access) : null;
+    }
+
+    private static BucketLister.Page<ObjectVersion> disclosed(
+            BucketLister.Page<ObjectVersion> page, @Nullable Disclosure disclosure, boolean versions)
+            throws RequestException {
+        if (disclosure == null) {
+            return page;
+        }
+        List<Entry<ObjectVersion>> entries = new ArrayList<>();
+        for (Entry<ObjectVersion> entry : page.entries()) {
+            entries.add(
+                    entry instanceof Entry.Item<ObjectVersion>(ObjectVersion version)
+                            ? new Entry.Item<>(disclosure.visible(
+                                    version,
+                                    versions ? VersionIds.text(version.version(), version.nullVersion()) : null))
+                            : entry);
+        }
+        return new BucketLister.Page<>(entries, page.truncated());
     }
 
     private String delimiterOrEmpty() {

@@ -1,0 +1,161 @@
+package io.coffer.common.metadata.search;
+
+import io.coffer.common.codec.Messages;
+import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.proto.metadata.SearchMessages;
+import io.coffer.proto.metadata.ValueMessages;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The conditions that a current object must all meet, and the order of the results. In a pattern, {@code *} stands for any text.
+ *
+ * @param name a pattern for the {@link #nameOf name} of the key
+ * @param minSize like the other bounds, inclusive
+ * @param minMillis the earliest time of modification
+ */
+public record Search(
+        String prefix,
+        String name,
+        List<Condition> tags,
+        List<Condition> userMetadata,
+        long minSize,
+        long maxSize,
+        long minMillis,
+        long maxMillis,
+        Order order) {
+    public static final String ANY = "*";
+
+    /** The end of the Latin, Greek and Cyrillic letters, whose cases no version of Unicode changes. Stored rows depend on them. */
+    private static final int END_OF_FOLDED = 0x530;
+
+    public Search {
+        if (minSize < 0 || maxSize < 0 || minMillis < 0 || maxMillis < 0) {
+            throw new IllegalArgumentException("a search has a negative bound");
+        }
+        name = fold(name);
+        tags = List.copyOf(tags);
+        userMetadata = List.copyOf(userMetadata);
+    }
+
+    /** A tag, or an entry of the user metadata, with this name and a value that matches the pattern. */
+    public record Condition(String name, String pattern) {
+        private boolean isMetBy(Map<String, String> values) {
+            String value = values.get(name);
+            return value != null && matches(pattern, value);
+        }
+
+        private ValueMessages.Attribute toMessage() {
+            return ValueMessages.Attribute.newBuilder()
+                    .setName(name)
+                    .setValue(pattern)
+                    .build();
+        }
+
+        private static Condition fromMessage(ValueMessages.Attribute m) {
+            return new Condition(m.getName(), m.getValue());
+        }
+    }
+
+    /** The first criterion of the order. The second is always the key. */
+    public enum Order {
+        KEY,
+        NEWEST,
+        LARGEST
+    }
+
+    /** The last segment of a key, without the slash that ends a folder, and in lower case. */
+    public static String nameOf(String key) {
+        int end = key.endsWith("/") ? key.length() - 1 : key.length();
+        return fold(key.substring(key.lastIndexOf('/', end - 1) + 1, end));
+    }
+
+    private static String fold(String text) {
+        char[] folded = text.toCharArray();
+        for (int i = 0; i < folded.length; i++) {
+            folded[i] = folded[i] < END_OF_FOLDED ? Character.toLowerCase(folded[i]) : folded[i];
+        }
+        return new String(folded);
+    }
+
+    /** Whether the metadata of an object are told only to those who send its encryption key, which a search cannot do. */
+    public static boolean hidesMetadata(ObjectAttributes attributes) {
+        Encryption encryption = attributes.encryption();
+        return encryption != null && encryption.method() == Encryption.Method.CUSTOMER_KEY;
+    }
+
+    public boolean matches(ObjectVersion object) {
+        ObjectAttributes attributes = object.attributes();
+        return object.key().startsWith(prefix)
+                && object.size() >= minSize
+                && object.size() <= maxSize
+                && object.modifiedMillis() >= minMillis
+                && object.modifiedMillis() <= maxMillis
+                && tags.stream().allMatch(tag -> tag.isMetBy(attributes.tags()))
+                && userMetadata.stream()
+                        .allMatch(entry -> !hidesMetadata(attributes) && entry.isMetBy(attributes.userMetadata()))
+                && matches(name, nameOf(object.key()));
+    }
+
+    private static boolean matches(String pattern, String text) {
+        String[] pieces = pattern.split("\\*", -1);
+        if (pieces.length == 1) {
+            return pattern.equals(text);
+        }
+        int at = text.startsWith(pieces[0]) ? pieces[0].length() : -1;
+        for (int i = 1; at >= 0 && i < pieces.length - 1; i++) {
+            int found = text.indexOf(pieces[i], at);
+            at = found < 0 ? -1 : found + pieces[i].length();
+        }
+        String last = pieces[pieces.length - 1];
+        return at >= 0 && text.length() - last.length() >= at && text.endsWith(last);
+    }
+
+    public SearchPosition positionOf(ObjectVersion object) {
+        long rank = switch (order) {
+            case KEY -> 0;
+            case NEWEST -> SearchPosition.rankOf(object.modifiedMillis());
+            case LARGEST -> SearchPosition.rankOf(object.size());
+        };
+        return new SearchPosition(rank, object.key());
+    }
+
+    SearchMessages.Search toMessage() {
+        return SearchMessages.Search.newBuilder()
+                .setPrefix(prefix)
+                .setName(name)
+                .addAllTags(Messages.map(tags, Condition::toMessage))
+                .addAllUserMetadata(Messages.map(userMetadata, Condition::toMessage))
+                .setMinSize(minSize)
+                .setMaxSize(maxSize)
+                .setMinMillis(minMillis)
+                .setMaxMillis(maxMillis)
+                .setOrder(
+                        switch (order) {
+                            case KEY -> SearchMessages.SearchOrder.BY_KEY;
+                            case NEWEST -> SearchMessages.SearchOrder.NEWEST_FIRST;
+                            case LARGEST -> SearchMessages.SearchOrder.LARGEST_FIRST;
+                        })
+                .build();
+    }
+
+    static Search fromMessage(SearchMessages.Search m) {
+        return new Search(
+                m.getPrefix(),
+                m.getName(),
+                Messages.map(m.getTagsList(), Condition::fromMessage),
+                Messages.map(m.getUserMetadataList(), Condition::fromMessage),
+                m.getMinSize(),
+                m.getMaxSize(),
+                m.getMinMillis(),
+                m.getMaxMillis(),
+                switch (m.getOrder()) {
+                    case BY_KEY -> Order.KEY;
+                    case NEWEST_FIRST -> Order.NEWEST;
+                    case LARGEST_FIRST -> Order.LARGEST;
+                    case UNRECOGNIZED -> throw new IllegalArgumentException("an unknown order of a search");
+                });
+    }
+}

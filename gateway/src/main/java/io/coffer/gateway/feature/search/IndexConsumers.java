@@ -1,0 +1,47 @@
+package io.coffer.gateway.feature.search;
+
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.change.ChangeLogsReply;
+import io.coffer.common.metadata.change.Subscription;
+import io.coffer.common.metadata.search.SearchIndexState;
+import io.coffer.common.metadata.search.UpdateSearchIndex;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.change.ChangeDispatcher;
+import io.coffer.gateway.store.change.Turn;
+import java.time.Duration;
+import java.util.concurrent.atomic.LongAdder;
+
+/** The search indexes as consumers of change logs. The groups do the work, and a turn only sets its pace. Thread-safe. */
+record IndexConsumers(LongAdder steps) implements ChangeDispatcher.Consumers {
+    /** Some milliseconds, during which the group applies no other command. */
+    private static final int ROWS_PER_STEP = 2000;
+
+    @Override
+    public boolean includes(String consumer) {
+        return consumer.equals(Subscription.SEARCH);
+    }
+
+    /** A walk rests as long as it works, and so leaves the group at least half of its time. */
+    @Override
+    public void takeTurn(Turn turn) throws RefusedException, RequestException, InterruptedException {
+        while (turn.wanted().getAsBoolean()) {
+            long began = System.nanoTime();
+            SearchIndexState state =
+                    turn.metadata().submit(turn.group(), new UpdateSearchIndex(turn.bucket(), ROWS_PER_STEP));
+            steps.increment();
+            if (!state.hasWork()) {
+                return;
+            }
+            if (state.waiting() == 0) {
+                Thread.sleep(Duration.ofNanos(System.nanoTime() - began));
+            }
+        }
+    }
+
+    @Override
+    public long oldestMillis(GroupId group, BucketId bucket, ChangeLogsReply.Consumer consumer, long nowMillis) {
+        return consumer.waiting() > 0 ? consumer.oldestMillis() : Long.MAX_VALUE;
+    }
+}

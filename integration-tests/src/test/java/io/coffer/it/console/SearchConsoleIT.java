@@ -1,0 +1,65 @@
+package io.coffer.it.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.options.AriaRole;
+import io.coffer.common.suite.Suite;
+import io.coffer.it.OwnStore;
+import io.coffer.it.StoreProcess;
+import io.coffer.it.store.Store;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
+
+/** An operator switches the index of a bucket on, finds a file by its tag, and opens it. */
+@OwnStore
+@Tag(Suite.CONSOLE)
+final class SearchConsoleIT {
+    @AutoClose
+    static final Chromium CHROMIUM = new Chromium();
+
+    @Test
+    void aFileIsFoundByItsTag(@TempDir Path directory) throws Exception {
+        try (StoreProcess process = StoreProcess.start(List.of(directory));
+                Store store =
+                        new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
+                Console console = CHROMIUM.open(process.admin())) {
+            store.s3().createBucket(create -> create.bucket("photos"));
+            Map.of(
+                            "2026/Red cat.jpg",
+                            "colour=dark%20red",
+                            "2026/cat.jpg",
+                            "colour=blue",
+                            "dog.jpg",
+                            "colour=dark%20red")
+                    .forEach((key, tags) -> store.s3()
+                            .putObject(
+                                    put -> put.bucket("photos").key(key).tagging(tags), RequestBody.fromString(key)));
+            console.signIn(StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY).go("/buckets/photos/settings");
+            console.button("Switch on").click();
+            console.assertAccessible();
+            console.button("Switch on").click();
+            assertThat(console.find(AriaRole.REGION, "Search index")).containsText("Ready: 3 files");
+
+            console.link("Search").click();
+            console.field("File name").fill("CAT");
+            console.field("Tags").fill("colour=dark red, colour");
+            console.button("Search").click();
+            assertThat(console.row("Red cat.jpg")).containsText("colour=dark red");
+            assertThat(console.row(".jpg")).hasCount(1);
+            console.assertAccessible();
+
+            console.field("Least size").fill("much");
+            console.button("Search").click();
+            assertThat(console.text("must be a number of bytes")).isVisible();
+            console.page().goBack();
+            console.link("2026/Red cat.jpg").click();
+            assertThat(console.field("Search by prefix")).isVisible();
+        }
+    }
+}
