@@ -176,6 +176,16 @@ tests:
           - {labels: '{alertname="CofferAuditRecordsLost"}', value: 1}
           - {labels: '{alertname="CofferEventsLost"}', value: 1}
 
+  - name: The Keystone of the cloud does not answer
+    interval: 1m
+    input_series:
+      - {series: 'coffer_keystone_failures_total{job="coffer", instance="gw-1"}', values: 0+5x20}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="CofferKeystoneFailing"}', value: 1}
+
   - name: A destination of replication does not answer
     interval: 1m
     input_series:

@@ -132,6 +132,14 @@ groups:
           summary: 'The Vault token expires within three days.'
           runbook: docs/operate/alerts.md#coffervaulttokenexpiring
 
+      - alert: CofferKeystoneFailing
+        expr: sum by (job) (increase(coffer_keystone_failures_total[5m])) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The Keystone of the cloud does not answer.'
+          runbook: docs/operate/alerts.md#cofferkeystonefailing
+
       - alert: CofferAuditFailing
         expr: sum by (job, sink) (increase(coffer_audit_failures_total[5m])) > 0
         for: 10m

@@ -12,6 +12,7 @@ import io.coffer.gateway.access.browser.BrowserSessions;
 import io.coffer.gateway.access.browser.S3Address;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.federation.Federation;
+import io.coffer.gateway.access.federation.KeystoneLogins;
 import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.grants.KnownAccounts;
 import io.coffer.gateway.access.identity.AccountKeys;
@@ -48,6 +49,7 @@ final class AccessLayer {
     final BrowserSessions browsers;
     final S3Address s3Address;
     final AccountKeys accounts;
+    final KeystoneLogins cloud;
 
     AccessLayer(Gateway.Settings settings, Gateway.Parts parts, StoreLayer store) {
         InstantSource clock = parts.clock();
@@ -71,5 +73,6 @@ final class AccessLayer {
                 settings.console(), metadata, signers, identities.passwords(), parts.sealer(), clock, parts.secrets());
         s3Address = new S3Address(settings.console(), settings.s3().baseDomains());
         accounts = new AccountKeys(metadata, parts.sealer(), parts.secrets());
+        cloud = new KeystoneLogins(parts.federation(), parts.outbound(), identities, accounts, audit, clock);
     }
 }

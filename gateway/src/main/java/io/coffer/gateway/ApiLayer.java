@@ -28,6 +28,8 @@ import io.coffer.gateway.api.s3.HttpsOnly;
 import io.coffer.gateway.api.s3.S3Service;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.SystemFiles;
+import io.coffer.gateway.api.swift.SwiftParts;
+import io.coffer.gateway.api.swift.SwiftService;
 import io.coffer.gateway.api.web.AcmeChallenges;
 import io.coffer.gateway.api.web.CrossOrigin;
 import io.coffer.gateway.api.web.DeliveryHost;
@@ -64,6 +66,7 @@ final class ApiLayer {
     final RequestIds ids;
     final S3Service s3;
     final S3Bridge bridge;
+    final SwiftService swift;
     final Serving serving;
     final ExchangeHandler s3Address;
     final ExchangeHandler sitesAddress;
@@ -90,6 +93,7 @@ final class ApiLayer {
                 features.usage, features.rateShares, access.overload, store.buckets::tenantOf, Metering.PATIENCE);
         s3 = s3();
         bridge = new S3Bridge(s3);
+        swift = swift();
         serving = serving();
         DeliveryHost delivery = delivery();
         FrontEnd challenges = new AcmeChallenges(features.acme);
@@ -97,7 +101,7 @@ final class ApiLayer {
         FrontEnd links = new LinksAtS3(access.hosts, delivery);
         MinioRequests minio = minio();
         FrontEnd iamAndSts = iamAndSts();
-        FrontEnd keystone = new KeystoneService(ids, access.identities, access.audit, parts.clock());
+        FrontEnd keystone = new KeystoneService(ids, access.identities, swift::urlOf, access.audit, parts.clock());
         FrontEnd sessionS3 = new SessionS3(s3, access.browsers);
 
         s3Address = firstOf(
@@ -129,7 +133,10 @@ final class ApiLayer {
                 settings.s3(),
                 new S3Service.Parts(
                         ids,
-                        new Authenticator(settings.auth().withSigV2(SigV2.TRUE), access.signers, access.profiles),
+                        new Authenticator(
+                                settings.auth().withSigV2(SigV2.TRUE),
+                                access.cloud.behind(access.signers),
+                                access.profiles),
                         access.authorizer,
                         store.buckets,
                         store.documents,
@@ -169,6 +176,24 @@ final class ApiLayer {
                 access.profileChanges::ofOperators,
                 bucket -> UsableSpace.of(store.maps.get(), store.writer.policyOf(bucket)));
         return catalog.operations().stream().map(files::around).toList();
+    }
+
+    private SwiftService swift() {
+        return new SwiftService(new SwiftParts(
+                ids,
+                bridge,
+                access.identities,
+                access.cloud,
+                access.authorizer,
+                access.facts,
+                store.metadata,
+                store.buckets,
+                store.documents,
+                store.bucketService,
+                store.objects,
+                parts.sealer().sealer(),
+                access.audit,
+                parts.clock()));
     }
 
     private Serving serving() {

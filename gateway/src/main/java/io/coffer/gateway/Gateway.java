@@ -162,6 +162,8 @@ public final class Gateway implements Measured {
                         features.replications,
                         features.pairs,
                         features.searches,
+                        access.cloud,
+                        api.swift,
                         api.s3)
                 .forEach(metrics::include);
         metrics.include(access.overload, "queue", "overload");
@@ -175,6 +177,16 @@ public final class Gateway implements Measured {
     /** Returns the handler of a listener that serves only delivery hosts and websites. */
     public ExchangeHandler sites() {
         return withDeadline(api.sitesAddress);
+    }
+
+    /** Returns the handler of Swift's address. */
+    public ExchangeHandler swift() {
+        return withDeadline(api.swift);
+    }
+
+    /** Tells sign-ins and Keystone's catalog where Swift's API is served. */
+    public void servesSwiftAt(HttpServer.Port port, String url) {
+        api.swift.listensAt(port, url);
     }
 
     private static ExchangeHandler withDeadline(ExchangeHandler handler) {

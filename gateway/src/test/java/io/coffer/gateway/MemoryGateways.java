@@ -26,7 +26,6 @@ import io.coffer.gateway.api.bridge.S3Bridge;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.api.s3.S3Settings;
 import io.coffer.gateway.core.audit.AuditEvent;
-import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
@@ -55,6 +54,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -71,6 +71,11 @@ public final class MemoryGateways implements AutoCloseable {
     private final InstantSource clock = () -> Instant.ofEpochMilli(millis.get());
 
     public final MemoryMetadata metadata = new MemoryMetadata(millis::get);
+
+    public final List<AuditEvent> audited = new CopyOnWriteArrayList<>();
+
+    /** The identity providers of the gateways that are made from now on. */
+    public Sources sources = Sources.NONE;
 
     /** The gateway that gets the requests. */
     public Gateway gateway;
@@ -110,11 +115,11 @@ public final class MemoryGateways implements AutoCloseable {
                         roots,
                         BufferPool.ofCount(BufferPool.DEFAULT_BUFFER_BYTES, 8),
                         _ -> {},
-                        AuditLog.NONE,
+                        audited::add,
                         Inspection.Local.ALONE,
                         AlarmDelivery.Settings.NONE,
                         Outbound.DEFAULT,
-                        Sources.NONE,
+                        sources,
                         Optional::empty,
                         () -> true,
                         () -> "",
@@ -164,6 +169,10 @@ public final class MemoryGateways implements AutoCloseable {
         } catch (RefusedException | RequestException e) {
             throw new AssertionError(e);
         }
+    }
+
+    public Client withKey(Account account, String accessKey, String secret) {
+        return new Client(account, new RequestSigner(accessKey, Secret.of(secret), "us-east-1", "s3"));
     }
 
     /** The root of an account. */

@@ -59,6 +59,7 @@ final class ArchitectureTest {
             "minio uses s3", // Both are served at one address, and parse requests alike.
             "console uses s3", // It passes the requests of sessions to the same pipeline.
             "bridge uses s3", // It passes the work of other protocols to the same pipeline.
+            "swift uses bridge", // It translates its requests into those of S3.
             "admin uses web", // It sends downloads as a delivery host does.
             "alert uses health", // It announces the alarms.
             "acme uses domain", // It orders certificates for custom domains.

@@ -3,6 +3,7 @@ package io.coffer.deploy.config;
 import io.coffer.common.config.KeysOf;
 import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.access.federation.FederationSettings;
+import io.coffer.gateway.api.swift.SwiftSettings;
 import io.coffer.gateway.core.host.HostNames;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.SwitchKeys;
@@ -40,7 +41,8 @@ public record GatewayConfig(
         AlarmsConfig alarms,
         OutboundConfig outbound,
         @KeysOf(SwitchKeys.class) Layer switches,
-        FederationSettings federation) {
+        FederationSettings federation,
+        SwiftSettings swift) {
     public GatewayConfig() {
         this(
                 new NodeConfig(),
@@ -62,7 +64,8 @@ public record GatewayConfig(
                 new AlarmsConfig(),
                 new OutboundConfig(),
                 Layer.EMPTY,
-                new FederationSettings());
+                new FederationSettings(),
+                new SwiftSettings());
     }
 
     public GatewayConfig {
@@ -87,6 +90,7 @@ public record GatewayConfig(
                 outbound,
                 switches,
                 federation,
+                swift,
                 alarms,
                 this);
     }

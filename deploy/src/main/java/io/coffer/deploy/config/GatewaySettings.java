@@ -2,6 +2,7 @@ package io.coffer.deploy.config;
 
 import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.access.federation.FederationSettings;
+import io.coffer.gateway.api.swift.SwiftSettings;
 import io.coffer.gateway.core.switches.Layer;
 import java.time.Duration;
 
@@ -28,5 +29,6 @@ public record GatewaySettings(
         OutboundConfig outbound,
         Layer switches,
         FederationSettings federation,
+        SwiftSettings swift,
         AlarmsConfig alarms,
         Record configuration) {}

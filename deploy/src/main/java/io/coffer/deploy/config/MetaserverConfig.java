@@ -5,6 +5,7 @@ import io.coffer.common.config.HostPort;
 import io.coffer.common.config.KeysOf;
 import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.access.federation.FederationSettings;
+import io.coffer.gateway.api.swift.SwiftSettings;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.SwitchKeys;
 import io.coffer.metaserver.MetaServerConfig;
@@ -82,6 +83,7 @@ public record MetaserverConfig(
                 outbound,
                 switches,
                 new FederationSettings(),
+                new SwiftSettings(),
                 new AlarmsConfig(),
                 this);
     }

@@ -12,6 +12,7 @@ import io.coffer.gateway.access.browser.ConsoleSettings;
 import io.coffer.gateway.access.encryption.CustomerKeyRule;
 import io.coffer.gateway.access.federation.FederationSettings;
 import io.coffer.gateway.api.s3.S3Settings;
+import io.coffer.gateway.api.swift.SwiftSettings;
 import io.coffer.gateway.core.host.HostNames;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.Switch;
@@ -55,7 +56,8 @@ public record ServerConfig(
         AlarmsConfig alarms,
         OutboundConfig outbound,
         @KeysOf(SwitchKeys.class) Layer switches,
-        FederationSettings federation) {
+        FederationSettings federation,
+        SwiftSettings swift) {
     public ServerConfig() {
         this(
                 List.of("data"),
@@ -76,7 +78,8 @@ public record ServerConfig(
                 new AlarmsConfig(),
                 new OutboundConfig(),
                 Layer.EMPTY,
-                new FederationSettings());
+                new FederationSettings(),
+                new SwiftSettings());
     }
 
     public ServerConfig {
@@ -104,6 +107,7 @@ public record ServerConfig(
                 outbound,
                 switches,
                 federation,
+                swift,
                 alarms,
                 this);
     }
@@ -128,7 +132,8 @@ public record ServerConfig(
                 alarms,
                 outbound,
                 switches,
-                federation);
+                federation,
+                swift);
     }
 
     public ServerConfig withS3(HostPort address) {
@@ -151,7 +156,8 @@ public record ServerConfig(
                 alarms,
                 outbound,
                 switches,
-                federation);
+                federation,
+                swift);
     }
 
     public ServerConfig withAdmin(HostPort address) {
@@ -174,7 +180,8 @@ public record ServerConfig(
                 alarms,
                 outbound,
                 switches,
-                federation);
+                federation,
+                swift);
     }
 
     /**

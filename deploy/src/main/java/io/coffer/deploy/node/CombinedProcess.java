@@ -106,7 +106,11 @@ public final class CombinedProcess implements RoleProcess {
                                 "dataserver.admin", config.dataserver().admin().address()));
             case GATEWAY ->
                 GatewayEndpoints.ports(
-                        config.gateway().s3(), "s3.address", config.gateway().admin(), "admin.address");
+                        config.gateway().s3(),
+                        "s3.address",
+                        config.gateway().admin(),
+                        "admin.address",
+                        config.gateway().swift());
         };
     }
 

@@ -6,6 +6,7 @@ import io.coffer.deploy.config.ProxyRanges;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.config.StartException;
 import io.coffer.gateway.Gateway;
+import io.coffer.gateway.api.swift.SwiftSettings;
 import io.coffer.gateway.core.http.EventLoops;
 import io.coffer.gateway.core.http.ExchangeHandler;
 import io.coffer.gateway.core.http.HttpLimits;
@@ -28,12 +29,13 @@ import java.util.stream.Stream;
 
 /**
  * The listeners of a gateway: the admin API, one or more ports for S3, and the ports that serve only sites. The S3 ports share one connection limit. The
- * site ports have a separate limit of the same size, so that visitors cannot crowd out S3 clients.
+ * site ports have a separate limit of the same size, so that visitors cannot crowd out S3 clients. So has the port of Swift's API.
  */
 public final class GatewayEndpoints {
     private final HttpServer admin;
     private final HttpServer s3;
     private final Optional<HttpServer> sites;
+    private final Optional<HttpServer> swift;
 
     /** An address as it is configured. */
     private record Listener(String key, HostPort address, boolean secure) {}
@@ -46,15 +48,22 @@ public final class GatewayEndpoints {
      */
     record Parts(Gateway gateway, FileSystem keys, EventLoops loops, RoleContext context) {}
 
-    GatewayEndpoints(ServerConfig.S3 config, ServerConfig.Admin adminConfig, ServerConfig.Tls tls, Parts parts)
+    GatewayEndpoints(
+            ServerConfig.S3 config,
+            ServerConfig.Admin adminConfig,
+            ServerConfig.Tls tls,
+            SwiftSettings swiftConfig,
+            Parts parts)
             throws IOException, StartException {
         Gateway gateway = parts.gateway();
         List<Listener> ofS3 = ofS3(config, tls);
         List<Listener> ofSites = ofSites(config);
+        List<Listener> ofSwift = ofSwift(swiftConfig, tls.enabled());
         Certificates files = new Certificates(
                 tls,
                 parts.keys(),
-                Stream.concat(ofS3.stream(), ofSites.stream())
+                Stream.of(ofS3, ofSites, ofSwift)
+                        .flatMap(List::stream)
                         .map(listener -> listener.address.host())
                         .toList(),
                 gateway.hostNames().forCertificates());
@@ -92,6 +101,16 @@ public final class GatewayEndpoints {
                         gateway.sites(),
                         config,
                         parts));
+        this.swift = ofSwift.isEmpty()
+                ? Optional.empty()
+                : Optional.of(listen(
+                        "swift",
+                        ofSwift,
+                        new PresentedCertificates(files, acme.watch(), Optional.empty(), List.of()),
+                        gateway.swift(),
+                        config,
+                        parts));
+        swift.ifPresent(server -> gateway.servesSwiftAt(server.ports().getFirst(), swiftConfig.url()));
         Stream.concat(Stream.of(admin, s3), sites.stream())
                 .forEach(server -> gateway.certificates().include(() -> certificatesOf(server, gateway.domains())));
         parts.context().resources().add(parts.context().scheduler().start(acme.jobs()));
@@ -135,21 +154,28 @@ public final class GatewayEndpoints {
         return all;
     }
 
+    private static List<Listener> ofSwift(SwiftSettings config, boolean secure) {
+        return config.address().map(address -> new Listener("swift.address", address, secure)).stream()
+                .toList();
+    }
+
     /** Finds out whether the certificates can be read, and whether all ports could be opened now, one beside the other. */
-    public static void requirePossible(ServerConfig.S3 config, ServerConfig.Admin admin, ServerConfig.Tls tls)
+    public static void requirePossible(
+            ServerConfig.S3 config, ServerConfig.Admin admin, ServerConfig.Tls tls, SwiftSettings swift)
             throws StartException {
         if (hasHttps(config, tls)) {
             Certificates.requireReadable(tls);
         }
         Certificates.acmeTrust(tls);
-        Ports.requireFree(ports(config, "--s3", admin, "--admin"));
+        Ports.requireFree(ports(config, "--s3", admin, "--admin", swift));
     }
 
     /** All listening addresses. The two main ones are named by an option or by a setting, depending on the command. */
     public static List<Ports.Setting> ports(
-            ServerConfig.S3 config, String s3Key, ServerConfig.Admin admin, String adminKey) {
+            ServerConfig.S3 config, String s3Key, ServerConfig.Admin admin, String adminKey, SwiftSettings swift) {
         List<Ports.Setting> all = new ArrayList<>(List.of(new Ports.Setting(s3Key, config.address())));
-        Stream.concat(furtherOfS3(config).stream(), ofSites(config).stream())
+        Stream.of(furtherOfS3(config), ofSites(config), ofSwift(swift, false))
+                .flatMap(List::stream)
                 .forEach(listener -> all.add(new Ports.Setting(listener.key, listener.address)));
         all.add(new Ports.Setting(adminKey, admin.address()));
         return all;
@@ -193,6 +219,7 @@ public final class GatewayEndpoints {
     public String describe() {
         StringBuilder line = new StringBuilder("S3 on " + s3() + " admin on " + admin());
         s3.ports().stream().skip(1).forEach(port -> line.append(" also on ").append(Endpoints.uri(port)));
+        swift.ifPresent(server -> line.append(" Swift on ").append(Endpoints.uri(server)));
         sites.ifPresent(server ->
                 server.ports().forEach(port -> line.append(" sites on ").append(Endpoints.uri(port))));
         return line.toString();
@@ -202,5 +229,6 @@ public final class GatewayEndpoints {
     public void retire() {
         s3.retire();
         sites.ifPresent(HttpServer::retire);
+        swift.ifPresent(HttpServer::retire);
     }
 }

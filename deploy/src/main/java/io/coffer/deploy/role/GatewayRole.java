@@ -159,6 +159,7 @@ public final class GatewayRole {
                 settings.s3(),
                 settings.admin(),
                 settings.tls(),
+                settings.swift(),
                 new GatewayEndpoints.Parts(gateway, keys, loops, context));
     }
 

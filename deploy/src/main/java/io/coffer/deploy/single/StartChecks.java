@@ -31,6 +31,6 @@ final class StartChecks {
         }
         RootCredentials.own(environment);
         FederationFiles.load(config.federation(), config.tls(), config.s3().listen());
-        GatewayEndpoints.requirePossible(config.s3(), config.admin(), config.tls());
+        GatewayEndpoints.requirePossible(config.s3(), config.admin(), config.tls(), config.swift());
     }
 }

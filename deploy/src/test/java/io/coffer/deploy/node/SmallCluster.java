@@ -343,7 +343,8 @@ final class SmallCluster implements AutoCloseable {
                 alarms,
                 defaults.outbound(),
                 defaults.switches(),
-                defaults.federation());
+                defaults.federation(),
+                defaults.swift());
     }
 
     private NodeConfig node(String name, String token) {

@@ -16,6 +16,8 @@ public enum DocumentKind {
     INVENTORY,
     /** An empty document, whose presence keeps the partitions of the bucket from being cut. */
     KEEP_WHOLE,
+    /** The name, the metadata and the link keys that the bucket has as a container. */
+    SWIFT,
     /** The consumers of the change log, which the partitions must know too. */
     SUBSCRIPTIONS;
 
@@ -31,6 +33,7 @@ public enum DocumentKind {
             case LOGGING -> ValueMessages.DocumentKind.LOGGING;
             case DELIVERY -> ValueMessages.DocumentKind.DELIVERY;
             case INVENTORY -> ValueMessages.DocumentKind.INVENTORY;
+            case SWIFT -> ValueMessages.DocumentKind.SWIFT;
             case KEEP_WHOLE -> ValueMessages.DocumentKind.KEEP_WHOLE;
             case SUBSCRIPTIONS -> ValueMessages.DocumentKind.SUBSCRIPTIONS;
         };
@@ -48,6 +51,7 @@ public enum DocumentKind {
             case LOGGING -> DocumentKind.LOGGING;
             case DELIVERY -> DocumentKind.DELIVERY;
             case INVENTORY -> DocumentKind.INVENTORY;
+            case SWIFT -> DocumentKind.SWIFT;
             case KEEP_WHOLE -> DocumentKind.KEEP_WHOLE;
             case SUBSCRIPTIONS -> DocumentKind.SUBSCRIPTIONS;
             case NO_DOCUMENT, UNRECOGNIZED -> throw new IllegalArgumentException("unknown kind of document");

@@ -10,6 +10,7 @@ import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.PolicyCounts;
 import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.core.cache.Caches;
+import io.coffer.gateway.core.cache.Recent;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
@@ -59,6 +60,9 @@ public final class ClusterCredentials implements CredentialSource {
     /** The memory for known keys and sessions: some 15,000 with short policies. Beyond it, the tenant that holds most loses its oldest. */
     static final long MAX_BYTES = MemoryBudget.PROCESS.atMost(48L << 20);
 
+    /** About what the holder of a lineage takes in memory without its policies. */
+    private static final int HOLDER_BYTES = 1000;
+
     /** Entries that are unused for this long are dropped, so that an idle gateway stops polling. */
     private static final long IDLE_MILLIS = Duration.ofMinutes(30).toMillis();
 
@@ -69,6 +73,7 @@ public final class ClusterCredentials implements CredentialSource {
     final CredentialLoader loader;
     private final SessionTokens tokens;
     private final InstantSource clock;
+    private final Recent<Lineage, Optional<Credential>> holders;
 
     /** By access key, or by {@link Token}. Changed under {@link #changing}. */
     private final Map<Object, Entry> known = new ConcurrentHashMap<>();
@@ -124,6 +129,10 @@ public final class ClusterCredentials implements CredentialSource {
         this.loader = new CredentialLoader(metadata, sealer);
         this.tokens = new SessionTokens(sealer);
         this.clock = clock;
+        this.holders = new Recent<>(
+                clock,
+                _ -> HOLDER_BYTES,
+                found -> found.map(one -> (int) one.identity().rights().bytes()).orElse(0));
         metadata.metrics().include(loads, "queue", "key_loads");
         metadata.metrics().include(loader.parses, "queue", "policy_parses");
     }
@@ -183,6 +192,27 @@ public final class ClusterCredentials implements CredentialSource {
                 .anyMatch(one -> one.enabled()
                         && one.account().enabled()
                         && one.identity().standing().lineage().equals(lineage));
+    }
+
+    /** The key or person of a lineage in a session without limits, as it was at most a second ago. Empty if it no longer stands. */
+    public Optional<Identity.Signed> holderOf(Lineage lineage) throws RequestException {
+        long now = clock.millis();
+        Session session = new Session(
+                lineage.accessKey(),
+                "",
+                lineage.account(),
+                "",
+                0,
+                false,
+                now,
+                Long.MAX_VALUE,
+                Session.Terms.NONE,
+                lineage);
+        return holders.get(
+                        lineage,
+                        () -> Optional.ofNullable(loader.session(session).credential()))
+                .filter(found -> now < found.expiresMillis())
+                .map(Credential::identity);
     }
 
     private @Nullable Entry believed(Object name, long now) {
@@ -342,6 +372,7 @@ public final class ClusterCredentials implements CredentialSource {
     /** Makes this gateway know at once of a change that it has just made. The others learn of it by their watch. */
     public void refresh() {
         unknown.clear();
+        holders.forgetAll(_ -> true);
         forgetIf(entry -> !entry.watched);
         watch();
     }

@@ -22,7 +22,9 @@ public final class SessionTokens {
         /** Possession of the token alone authenticates. */
         BEARER("bearer token"),
         /** It is the cookie of a browser at the admin address. */
-        BROWSER("browser session");
+        BROWSER("browser session"),
+        /** Possession of the token authenticates at Swift's address, and nowhere else. */
+        SWIFT("swift token");
 
         private final String sealedFor;
 

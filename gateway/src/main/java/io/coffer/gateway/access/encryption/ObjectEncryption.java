@@ -185,7 +185,8 @@ public final class ObjectEncryption {
     private WriteEncryption ofWrite(Request request, Bucket bucket, @Nullable Encryption source)
             throws RequestException {
         return switch (request.write().encryption(mayTravel(request))) {
-            case Wish.Nothing() -> byDefault(request, bucket);
+            case Wish.Nothing() ->
+                request.write().isOfSwift() ? byDefault(request, bucket).withMd5Tags() : byDefault(request, bucket);
             case Wish.StoreKey() -> storeKey();
             case Wish.ManagedKey(String name, String context, Boolean bucketKey) ->
                 managedKey(request, name, context, bucketKey == null ? isBucketKeyDefault(bucket) : bucketKey);

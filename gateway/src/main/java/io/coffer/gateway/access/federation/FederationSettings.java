@@ -13,9 +13,10 @@ public record FederationSettings(
         DirectorySettings ldap,
         List<ProviderSettings> openid,
         Certificates certificates,
+        KeystoneSettings keystone,
         String accountProvidersCaFile) {
     public FederationSettings() {
-        this(new DirectorySettings(), List.of(), new Certificates(), "");
+        this(new DirectorySettings(), List.of(), new Certificates(), new KeystoneSettings(), "");
     }
 
     public FederationSettings {

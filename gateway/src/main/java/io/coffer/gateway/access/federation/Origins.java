@@ -23,6 +23,11 @@ public final class Origins {
         return "oidc:" + provider + ":" + subject;
     }
 
+    /** @param user the id that the cloud's Keystone has given */
+    static String ofKeystone(String user) {
+        return "keystone:" + user;
+    }
+
     /** @param subject the normalised distinguished name */
     static String ofCertificate(String subject) {
         return "x509:" + subject;

@@ -44,13 +44,15 @@ public final class Sources {
         for (ProviderSettings provider : settings.openid()) {
             trusts.put(provider.caFile(), Trust.ofFile(provider.caFile()));
         }
-        for (String file : List.of(settings.ldap().caFile(), settings.accountProvidersCaFile())) {
+        for (String file :
+                List.of(settings.ldap().caFile(), settings.keystone().caFile(), settings.accountProvidersCaFile())) {
             trusts.put(file, Trust.ofFile(file));
         }
         String clients = settings.certificates().caFile();
         Sources sources =
                 new Sources(settings, files, trusts, clients.isEmpty() ? List.of() : certificates(clients, files));
         sources.bindPassword();
+        sources.keystonePassword();
         for (ProviderSettings provider : settings.openid()) {
             if (!provider.console().clientSecretFile().isEmpty()) {
                 sources.secretIn(provider.console().clientSecretFile());
@@ -93,6 +95,11 @@ public final class Sources {
     String bindPassword() throws IOException {
         String file = settings.ldap().bindPasswordFile();
         return file.isEmpty() ? settings.ldap().bindPassword() : secretIn(file);
+    }
+
+    String keystonePassword() throws IOException {
+        String file = settings.keystone().passwordFile();
+        return file.isEmpty() ? settings.keystone().password() : secretIn(file);
     }
 
     String secretIn(String file) throws IOException {

@@ -1,7 +1,7 @@
 /**
- * Logins through OpenID providers, an LDAP directory and client certificates, and the resulting federated users.
+ * Logins through OpenID providers, an LDAP directory, a cloud's Keystone and client certificates, and the resulting federated users.
  *
- * <p>May use: Nimbus JOSE, UnboundID.
+ * <p>May use: Jackson, Nimbus JOSE, UnboundID.
  */
 @NullMarked
 package io.coffer.gateway.access.federation;

@@ -51,10 +51,15 @@ public final class Sessions {
 
     /** A session with the rights of the permanent key that asks for it. AccessDenied for a session, which could otherwise prolong itself. */
     public Issued ofKey(Identity.Signed caller, Session.Terms terms, Duration life) throws RequestException {
+        return ofKey(caller, terms, life, SessionTokens.Use.SIGNED);
+    }
+
+    public Issued ofKey(Identity.Signed caller, Session.Terms terms, Duration life, SessionTokens.Use use)
+            throws RequestException {
         if (caller.standing().isTemporary()) {
             throw new RequestException(RequestError.ACCESS_DENIED, "This cannot be called with session credentials.");
         }
-        return issue(null, false, caller.standing().lineage(), terms, life, SessionTokens.Use.SIGNED);
+        return issue(null, false, caller.standing().lineage(), terms, life, use);
     }
 
     /** @param lineage that of the caller's {@link Standing}, or that of the provider which vouches for the caller */
@@ -118,7 +123,8 @@ public final class Sessions {
         return tokens.open(bearerToken, SessionTokens.Use.BEARER);
     }
 
-    private Optional<Identity.Signed> holder(String token, SessionTokens.Use use) throws RequestException {
+    /** Like {@link #bearer}, for a token of any use. */
+    public Optional<Identity.Signed> holder(String token, SessionTokens.Use use) throws RequestException {
         try {
             return credentials
                     .findSession(token, use)

@@ -1,6 +1,7 @@
 package io.coffer.gateway.access.request;
 
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.CopySource;
 import io.coffer.gateway.core.xml.DeleteResult;
@@ -8,11 +9,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects facts for the access log and the meter that only the operation knows. Used by the request's thread, or by
+ * Collects facts for the access log, the meter and other protocols that only the operation knows. Used by the request's thread, or by
  * a thread that it waits for.
  */
 public final class RequestNotes {
     private long objectSize = -1;
+    private @Nullable ObjectVersion version;
     private @Nullable Source source;
     private SourceCharge sourceCharge = _ -> {};
     private DeferredCharge deferredCharge = () -> {};
@@ -58,6 +60,16 @@ public final class RequestNotes {
     /** Notes the size of the whole object, or of the part, that is read or written. */
     public void hasSize(long size) {
         objectSize = size;
+    }
+
+    /** Notes the version that the sender may read, before the conditions and the range are checked. */
+    public void reads(ObjectVersion found) {
+        version = found;
+        objectSize = found.size();
+    }
+
+    public @Nullable ObjectVersion version() {
+        return version;
     }
 
     public void copies(Source read) {

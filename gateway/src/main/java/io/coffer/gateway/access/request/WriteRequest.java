@@ -13,7 +13,9 @@ import io.coffer.gateway.core.header.TaggingHeader;
 import io.coffer.gateway.core.header.UserMetadata;
 import io.coffer.gateway.core.header.WriteConditions;
 import io.coffer.gateway.core.http.Headers;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,7 @@ public final class WriteRequest {
     private @Nullable VersionLock lock;
     private @Nullable AclRequest acl;
     private @Nullable WriteCondition condition;
+    private boolean ofSwift;
 
     /** @param headers those that were sent, or that stand for a form's fields or a signed query's parameters */
     public WriteRequest(Headers headers) {
@@ -48,6 +51,22 @@ public final class WriteRequest {
             attributes = known;
         }
         return known;
+    }
+
+    /**
+     * Marks a write of Swift's API, whose client expects the MD5 of its bytes as the ETag, and compares it.
+     *
+     * @param stored further headers for the object, which no request of S3 can have
+     */
+    public void markAsSwift(Map<String, String> stored) throws RequestException {
+        Map<String, String> all = new HashMap<>(attributes().headers());
+        all.putAll(stored);
+        attributes = attributes().withHeaders(all);
+        ofSwift = true;
+    }
+
+    public boolean isOfSwift() {
+        return ofSwift;
     }
 
     public TagSet tags() throws RequestException {

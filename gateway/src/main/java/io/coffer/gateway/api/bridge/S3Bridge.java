@@ -9,6 +9,7 @@ import io.coffer.gateway.api.s3.S3Service;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.host.HostMatch;
 import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.ExchangeHandler;
@@ -19,6 +20,7 @@ import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.metadata.RequestDeadline;
 import io.coffer.gateway.store.payload.PayloadCheck;
 import java.net.URI;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
@@ -61,6 +63,21 @@ public final class S3Bridge {
                 new Proven(sender.proof()),
                 sender.protocol());
         RequestDeadline.during(() -> pipeline.handle(exchange));
+    }
+
+    /** The same with a part of the caller's own. A refusal is thrown after the exchange has got S3's answer to it. */
+    public void handle(Sender sender, Exchange exchange, Variation variation) throws RequestException {
+        HostMatch host =
+                new HostMatch(HostMatch.Kind.S3, null, null, variation.tenant().isEmpty() ? null : variation.tenant());
+        Optional<RequestException> refusal = s3.handleVaried(
+                exchange,
+                (method, target, headers) -> Request.parseAt(host, method, target, headers),
+                new Proven(sender.proof()),
+                sender.protocol(),
+                variation::of);
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
     }
 
     /** Returns the same pipeline behind the SDK's typed interface. The client is cheap, repeats no call, and needs no closing. */

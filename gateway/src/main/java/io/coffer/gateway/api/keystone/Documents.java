@@ -63,7 +63,7 @@ record Documents(Version version, String base) {
     }
 
     /** A token in version 2, where it is a part of the document. */
-    ObjectNode access(Bearer bearer) {
+    ObjectNode access(Bearer bearer, String swiftUrl) {
         ObjectNode access = object();
         ObjectNode token = access.putObject("token")
                 .put("id", bearer.token())
@@ -75,24 +75,24 @@ record Documents(Version version, String base) {
         user.putArray("roles").addObject().put("name", ROLE);
         user.putArray("roles_links");
         access.set("user", user);
-        ObjectNode service = access.putArray("serviceCatalog")
-                .addObject()
-                .put("type", "identity")
-                .put("name", SERVICE);
-        service.putArray("endpoints")
-                .addObject()
-                .put("id", SERVICE)
-                .put("region", REGION)
-                .put("publicURL", root())
-                .put("internalURL", root())
-                .put("adminURL", root());
-        service.putArray("endpoints_links");
+        ArrayNode catalog = access.putArray("serviceCatalog");
+        for (Service offered : services(swiftUrl)) {
+            ObjectNode service = catalog.addObject().put("type", offered.type()).put("name", offered.name());
+            service.putArray("endpoints")
+                    .addObject()
+                    .put("id", offered.name())
+                    .put("region", REGION)
+                    .put("publicURL", offered.url())
+                    .put("internalURL", offered.url())
+                    .put("adminURL", offered.url());
+            service.putArray("endpoints_links");
+        }
         access.putObject("metadata").put("is_admin", 0).putArray("roles").add(ROLE);
         return wrapped("access", access);
     }
 
     /** A token in version 3, where its text is in a header. */
-    ObjectNode token(Bearer bearer, boolean withCatalog) {
+    ObjectNode token(Bearer bearer, String swiftUrl, boolean withCatalog) {
         ObjectNode token = object();
         token.putArray("methods").add("password");
         token.set("user", inDomain(user(bearer)).putNull("password_expires_at"));
@@ -103,23 +103,36 @@ record Documents(Version version, String base) {
         token.put("is_domain", false);
         token.putArray("roles").addObject().put("id", ROLE).put("name", ROLE);
         if (withCatalog) {
-            ArrayNode endpoints = token.putArray("catalog")
-                    .addObject()
-                    .put("id", SERVICE)
-                    .put("type", "identity")
-                    .put("name", SERVICE)
-                    .putArray("endpoints");
-            for (String kind : List.of("public", "internal", "admin")) {
-                endpoints
-                        .addObject()
-                        .put("id", kind)
-                        .put("interface", kind)
-                        .put("region_id", REGION)
-                        .put("region", REGION)
-                        .put("url", root());
-            }
+            ArrayNode catalog = token.putArray("catalog");
+            services(swiftUrl).forEach(service -> describe(service, catalog.addObject()));
         }
         return wrapped("token", token);
+    }
+
+    private record Service(String type, String name, String url) {}
+
+    /** @param swiftUrl empty if Swift's API is not served */
+    private List<Service> services(String swiftUrl) {
+        Service identity = new Service("identity", SERVICE, root());
+        return swiftUrl.isEmpty()
+                ? List.of(identity)
+                : List.of(identity, new Service("object-store", "swift", swiftUrl));
+    }
+
+    private static void describe(Service service, ObjectNode entry) {
+        ArrayNode endpoints = entry.put("id", service.name())
+                .put("type", service.type())
+                .put("name", service.name())
+                .putArray("endpoints");
+        for (String kind : List.of("public", "internal", "admin")) {
+            endpoints
+                    .addObject()
+                    .put("id", kind)
+                    .put("interface", kind)
+                    .put("region_id", REGION)
+                    .put("region", REGION)
+                    .put("url", service.url());
+        }
     }
 
     /** @param secret null where it is not shown */

@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.keystone;
 
+import io.coffer.common.id.AccountId;
 import io.coffer.common.trace.Work;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.request.Request;
@@ -42,6 +43,13 @@ public final class KeystoneService implements FrontEnd {
     private final Shares shares;
     private final List<Route> routes;
 
+    /** Tells where Swift's API is. */
+    @FunctionalInterface
+    public interface ObjectStore {
+        /** The URL of an account for the sender of a request; empty if that API is not served. */
+        String urlOf(AccountId account, Headers request);
+    }
+
     @FunctionalInterface
     private interface Handler {
         Answer answer(Call call) throws KeystoneException, RequestException, IOException;
@@ -59,13 +67,14 @@ public final class KeystoneService implements FrontEnd {
         }
     }
 
-    public KeystoneService(RequestIds ids, Identities identities, AuditLog audit, InstantSource clock) {
+    public KeystoneService(
+            RequestIds ids, Identities identities, ObjectStore objectStore, AuditLog audit, InstantSource clock) {
         this.ids = ids;
         this.audit = audit;
         this.clock = clock;
         this.shares = identities.shares();
         Logins logins = new Logins(identities);
-        TokenOperations tokens = new TokenOperations(logins);
+        TokenOperations tokens = new TokenOperations(logins, objectStore);
         CredentialOperations keys = new CredentialOperations(logins, identities);
         Set<Version> both = Set.of(Version.values());
         Set<Version> v3 = Set.of(Version.V3);

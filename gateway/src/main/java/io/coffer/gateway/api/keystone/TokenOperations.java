@@ -10,14 +10,16 @@ final class TokenOperations {
     private static final String SUBJECT = "X-Subject-Token";
 
     private final Logins logins;
+    private final KeystoneService.ObjectStore objectStore;
 
-    TokenOperations(Logins logins) {
+    TokenOperations(Logins logins, KeystoneService.ObjectStore objectStore) {
+        this.objectStore = objectStore;
         this.logins = logins;
     }
 
     Answer createInVersion2(Call call) throws KeystoneException, RequestException, IOException {
         Bearer bearer = logins.logIn(Login.ofVersion2(call.body()), call);
-        return new Answer(200, Headers.EMPTY, call.documents().access(bearer), true);
+        return new Answer(200, Headers.EMPTY, call.documents().access(bearer, swiftUrl(call, bearer)), true);
     }
 
     Answer createInVersion3(Call call) throws KeystoneException, RequestException, IOException {
@@ -51,7 +53,12 @@ final class TokenOperations {
         return subject;
     }
 
-    private static ObjectNode describe(Call call, Bearer bearer) {
-        return call.documents().token(bearer, call.request().query().first("nocatalog") == null);
+    private String swiftUrl(Call call, Bearer bearer) {
+        return objectStore.urlOf(bearer.account().id(), call.request().headers());
+    }
+
+    private ObjectNode describe(Call call, Bearer bearer) {
+        return call.documents()
+                .token(bearer, swiftUrl(call, bearer), call.request().query().first("nocatalog") == null);
     }
 }

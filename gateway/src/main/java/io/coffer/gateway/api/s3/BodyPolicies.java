@@ -40,10 +40,10 @@ final class BodyPolicies {
         PayloadCheck check = reads && body.length() == 0 ? PayloadCheck.UNSIGNED : request.payload();
         ObjectBody opened = ObjectBodies.open(body, check, headers);
         switch (policy) {
-            case BodyPolicy.Data(int framingBytes) -> {
+            case BodyPolicy.Data(int framingBytes, boolean needsLength) -> {
                 // Without either header there is no body, and nobody can tell that from one that was lost.
                 boolean announced = headers.contains("content-length") || headers.contains("transfer-encoding");
-                if (opened.length() < 0 || !announced) {
+                if ((needsLength && opened.length() < 0) || !announced) {
                     throw new RequestException(RequestError.MISSING_CONTENT_LENGTH);
                 }
                 ObjectLimits.checkPutSize(opened.length() - framingBytes);

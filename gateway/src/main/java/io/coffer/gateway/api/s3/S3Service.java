@@ -50,7 +50,9 @@ import io.coffer.gateway.store.payload.ObjectBody;
 import io.coffer.gateway.store.payload.PayloadCheck;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -94,6 +96,7 @@ public final class S3Service implements ExchangeHandler, Measured {
     private final Admission admission;
     private final BodyPolicies bodies;
     private final Metering metering;
+    private final UnaryOperator<Operation> variation;
 
     /** Decodes a request's head. */
     @FunctionalInterface
@@ -118,6 +121,7 @@ public final class S3Service implements ExchangeHandler, Measured {
     /** @throws IllegalArgumentException if two of the operations could answer the same request */
     public S3Service(S3Settings settings, Parts parts, List<? extends Operation> operations) {
         this.metrics = new MetricSet();
+        this.variation = UnaryOperator.identity();
         this.ids = parts.ids();
         this.metering = parts.metering();
         this.parser = new RequestParser(new Hosts(parts.switches(), settings.baseDomains()))::parse;
@@ -139,7 +143,9 @@ public final class S3Service implements ExchangeHandler, Measured {
                 admission::available);
     }
 
-    private S3Service(S3Service shared, Parser parser, SenderCheck senders, S3Audit audit) {
+    private S3Service(
+            S3Service shared, Parser parser, SenderCheck senders, S3Audit audit, UnaryOperator<Operation> variation) {
+        this.variation = variation;
         this.parser = parser;
         this.senders = senders;
         this.metrics = shared.metrics;
@@ -160,12 +166,24 @@ public final class S3Service implements ExchangeHandler, Measured {
 
     /** Returns the same pipeline, with the same limits and logs, for the requests of people in a browser. It also audits deletions of objects. */
     public ExchangeHandler through(Parser otherParser, SenderCheck otherSenders) {
-        return new S3Service(this, otherParser, otherSenders, audit.withDeletions());
+        return new S3Service(this, otherParser, otherSenders, audit.withDeletions(), variation);
     }
 
     /** Returns the same pipeline for the translated requests of another protocol, whose name their audit records carry. */
     public ExchangeHandler through(Parser otherParser, SenderCheck otherSenders, AuditEvent.Api protocol) {
-        return new S3Service(this, otherParser, otherSenders, audit.at(protocol));
+        return new S3Service(this, otherParser, otherSenders, audit.at(protocol), variation);
+    }
+
+    /** Answers one translated request with a variation of the operation that it is routed to. Returns the refusal that it has sent, if any. */
+    public Optional<RequestException> handleVaried(
+            Exchange exchange,
+            Parser otherParser,
+            SenderCheck otherSenders,
+            AuditEvent.Api protocol,
+            UnaryOperator<Operation> varied) {
+        return Optional.ofNullable(new S3Service(this, otherParser, otherSenders, audit.at(protocol), varied)
+                .process(exchange)
+                .refusal());
     }
 
     @Override
@@ -180,6 +198,10 @@ public final class S3Service implements ExchangeHandler, Measured {
 
     @Override
     public void handle(Exchange exchange) {
+        process(exchange);
+    }
+
+    private Outcome process(Exchange exchange) {
         long start = System.nanoTime();
         Switches ofCluster = gate.last();
         Outcome outcome = new Outcome(CommonHeaders.shown(ids.next(), ofCluster));
@@ -194,6 +216,7 @@ public final class S3Service implements ExchangeHandler, Measured {
         } finally {
             span.end();
         }
+        return outcome;
     }
 
     private void handle(MeteredExchange exchange, Outcome outcome, long start, Span span) {
@@ -331,7 +354,7 @@ public final class S3Service implements ExchangeHandler, Measured {
             // Only the key has told in which tenant the bucket is.
             outcome.answeredWith(cors.headers(parsed, request.identity()));
         }
-        Operation operation = audit.watch(route(parsed), request, outcome);
+        Operation operation = audit.watch(variation.apply(route(parsed)), request, outcome);
         OperationSpec spec = operation.spec();
         outcome.routed(spec.name());
         Target target = request.target();

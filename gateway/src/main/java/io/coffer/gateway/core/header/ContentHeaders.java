@@ -18,6 +18,12 @@ public final class ContentHeaders {
 
     public static final String WEBSITE_REDIRECT = "x-amz-website-redirect-location";
 
+    /** The stored name that marks the manifest of one of Swift's large objects. S3 clients can neither see nor send it. */
+    public static final String SWIFT_MANIFEST = "swift-manifest";
+
+    /** The stored name that says that an ETag is an MD5 despite a managed key. S3 clients can neither see nor send it. */
+    public static final String SWIFT_MD5 = "swift-md5";
+
     /** Longest redirect location, in bytes. */
     private static final int MAX_REDIRECT_BYTES = 2048;
 
@@ -104,6 +110,7 @@ public final class ContentHeaders {
     public static ObjectAttributes copied(ObjectAttributes source, ObjectAttributes request) {
         Map<String, String> stored = new HashMap<>(source.headers());
         stored.remove(AppendableObjects.TYPE);
+        stored.remove(SWIFT_MD5);
         for (String name : List.of(WEBSITE_REDIRECT, StorageClasses.HEADER)) {
             stored.remove(name);
             if (request.headers().containsKey(name)) {
@@ -111,5 +118,11 @@ public final class ContentHeaders {
             }
         }
         return new ObjectAttributes(stored, source.userMetadata(), source.tags(), request.lock(), request.acl());
+    }
+
+    /** The attributes of a copy under another name, which is no manifest: its writer need not be allowed to read the segments. */
+    public static ObjectAttributes withoutManifest(ObjectAttributes attributes) {
+        Map<String, String> stored = new HashMap<>(attributes.headers());
+        return stored.remove(SWIFT_MANIFEST) == null ? attributes : attributes.withHeaders(stored);
     }
 }

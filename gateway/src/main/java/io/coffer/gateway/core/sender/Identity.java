@@ -60,6 +60,10 @@ public sealed interface Identity {
                     Rights.ROOT);
         }
 
+        public Signed withRights(Rights others) {
+            return new Signed(account, accessKey, principal, others, standing);
+        }
+
         public AccountId accountId() {
             return account.id();
         }

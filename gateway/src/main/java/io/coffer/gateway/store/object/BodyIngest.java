@@ -46,7 +46,7 @@ final class BodyIngest {
     record Target(Bucket bucket, String key, boolean compress) {}
 
     /**
-     * The bytes that a write adds. The two lengths differ only for a form upload.
+     * The bytes that a write adds. The two lengths differ only for a form upload, and for a body of unknown length, whose maximum is -1.
      *
      * @param shared whether the bytes are stored already and are taken over as they are
      */
@@ -151,7 +151,7 @@ final class BodyIngest {
     void checkEarly(NewObject object, long length) throws RequestException {
         WriteCondition condition = object.condition();
         boolean conditional = !condition.equals(WriteCondition.NONE);
-        if (!conditional && length <= ObjectLimits.MAX_REPEATABLE_BYTES) {
+        if (!conditional && length >= 0 && length <= ObjectLimits.MAX_REPEATABLE_BYTES) {
             return;
         }
         ObjectVersion current = lookup.find(object.bucket(), object.key(), VersionSelector.LATEST);

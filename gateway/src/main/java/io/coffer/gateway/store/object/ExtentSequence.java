@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The extents of one body, written one after the other, and encrypted if there is a sealer. Used by one thread. */
 final class ExtentSequence implements AutoCloseable {
-    /** The size of the zero buffer that pads the last extent. Only form uploads end early, by at most 20 KiB. */
+    /** The size of the zero buffer that pads the last extent. Only form uploads and bodies of unknown length end early. */
     private static final int FILLING_BYTES = 32 << 10;
 
     private final ExtentPlacer placer;

@@ -122,7 +122,15 @@ public final class ObjectWriter {
             throws RequestException, IOException {
         long length = body.length();
         if (length < 0) {
-            throw new RequestException(RequestError.MISSING_CONTENT_LENGTH);
+            OpenEndedBody open = new OpenEndedBody(body);
+            return open.length() >= 0
+                    ? write(bucket, key, open, digests, sealer, compress)
+                    : extents(
+                            bucket,
+                            key,
+                            -1,
+                            sealer,
+                            extents -> open.cutInto(extents, compress ? compressor : null, digests));
         }
         return length == 0 || length <= settings.inlineLimit() && mayInline(bucket)
                 ? inline(body, (int) length, digests, sealer)

@@ -27,6 +27,7 @@ public final class WriteEncryption {
     private final @Nullable CustomerKey customers;
     private final KeyStore keys;
     private final SecureRandom random;
+    private final boolean alwaysMd5;
 
     public WriteEncryption(
             @Nullable Encryption encryption,
@@ -34,6 +35,17 @@ public final class WriteEncryption {
             @Nullable CustomerKey customers,
             KeyStore keys,
             SecureRandom random) {
+        this(encryption, key, customers, keys, random, false);
+    }
+
+    private WriteEncryption(
+            @Nullable Encryption encryption,
+            @Nullable WrappingKey key,
+            @Nullable CustomerKey customers,
+            KeyStore keys,
+            SecureRandom random,
+            boolean alwaysMd5) {
+        this.alwaysMd5 = alwaysMd5;
         this.encryption = encryption;
         this.key = key;
         this.customers = customers;
@@ -60,9 +72,14 @@ public final class WriteEncryption {
         return new SealRenewer(opening, keys.newest(wrapper, context), random);
     }
 
+    /** The same encryption, for a protocol whose ETags are always MD5s. */
+    public WriteEncryption withMd5Tags() {
+        return new WriteEncryption(encryption, key, customers, keys, random, true);
+    }
+
     /** Whether an ETag is the MD5 of the bytes; otherwise nothing can be told from it. */
     public boolean hasMd5Tags() {
-        return encryption == null || encryption.hasMd5Tags();
+        return alwaysMd5 || encryption == null || encryption.hasMd5Tags();
     }
 
     /** The ETag of bytes that were just written. */

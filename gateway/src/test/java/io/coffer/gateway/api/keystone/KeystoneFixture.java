@@ -72,7 +72,7 @@ final class KeystoneFixture implements AutoCloseable {
                 random,
                 Shares.standard());
         this.handler = new KeystoneService(
-                        new RequestIds(clock, ThreadLocalRandom::current), identities, events::add, clock)
+                        new RequestIds(clock, ThreadLocalRandom::current), identities, (_, _) -> "", events::add, clock)
                 .before(passedOn::add);
         for (int version = 2; version <= KnownVersions.IDENTITIES; version++) {
             group.tell(new ClusterCommand.RaiseClusterVersion(version));

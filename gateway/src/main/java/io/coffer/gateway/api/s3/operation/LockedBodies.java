@@ -13,7 +13,7 @@ import io.coffer.gateway.store.payload.PayloadCheck;
 
 /**
  * A body that will be locked must come with a digest, so that corrupt bytes are not retained. A client cannot know of a bucket's default
- * retention, so there a signature over the body counts as a digest, which Amazon does not accept.
+ * retention, so there a signature over the body counts as a digest, which Amazon does not accept. A client of Swift compares the ETag instead.
  *
  * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/object-lock-managing.html">Uploads with a retention period</a>
  */
@@ -32,7 +32,9 @@ public final class LockedBodies {
         boolean signed = request.payload() instanceof PayloadCheck.Sha256
                 || request.payload() instanceof PayloadCheck.SignedChunks;
         boolean locked = !attributes.lock().equals(VersionLock.NONE)
-                || (bucket.settings().partition().lock().defaultRetention() != null && !signed);
+                || (bucket.settings().partition().lock().defaultRetention() != null
+                        && !signed
+                        && !request.write().isOfSwift());
         Choices.Checksums checksums = request.switches().get(Switch.CHECKSUMS);
         // Where checksums are ignored, the client may have sent one that never got here.
         if (locked && !expected.any() && checksums != Choices.Checksums.IGNORE) {

@@ -28,10 +28,13 @@ public record OperationSpec(String name, Route route, Set<String> actions, BodyP
         BodyPolicy NONE = new None();
 
         /** Object data: streamed; its length must be known (411 MissingContentLength). */
-        BodyPolicy DATA = new Data(0);
+        BodyPolicy DATA = new Data(0, true);
+
+        /** The object data of another protocol, which may come in chunks without a length. */
+        BodyPolicy OPEN_ENDED_DATA = new Data(0, false);
 
         /** The same with a description around the data. */
-        BodyPolicy FRAMED_DATA = new Data(64 << 20);
+        BodyPolicy FRAMED_DATA = new Data(64 << 20, true);
 
         /** A document that is read whole. */
         static BodyPolicy document(int maxBytes) {
@@ -42,7 +45,7 @@ public record OperationSpec(String name, Route route, Set<String> actions, BodyP
         record None() implements BodyPolicy {}
 
         /** @param framingBytes the most by which the body may exceed the longest object of one request */
-        record Data(int framingBytes) implements BodyPolicy {}
+        record Data(int framingBytes, boolean needsLength) implements BodyPolicy {}
 
         /** @param maxBytes of the longest one that the operation takes, never fewer than Amazon takes */
         record Document(int maxBytes) implements BodyPolicy {}

@@ -55,7 +55,9 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
             "website",
             DocumentKind.WEBSITE,
             "switches",
-            DocumentKind.SWITCHES);
+            DocumentKind.SWITCHES,
+            "swift",
+            DocumentKind.SWIFT);
 
     @Override
     public String name() {

@@ -21,6 +21,7 @@ import io.coffer.gateway.access.auth.SessionTokens;
 import io.coffer.gateway.access.federation.DirectorySettings;
 import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.federation.FederationSettings;
+import io.coffer.gateway.access.federation.KeystoneSettings;
 import io.coffer.gateway.access.federation.ProviderSettings;
 import io.coffer.gateway.access.federation.Sources;
 import io.coffer.gateway.access.identity.AccessKeys;
@@ -97,8 +98,8 @@ public final class StsFixture implements AutoCloseable {
     }
 
     public void configure(DirectorySettings ldap, List<ProviderSettings> providers) throws IOException {
-        FederationSettings settings =
-                new FederationSettings(ldap, providers, new FederationSettings.Certificates(), "");
+        FederationSettings settings = new FederationSettings(
+                ldap, providers, new FederationSettings.Certificates(), new KeystoneSettings(), "");
         Outbound outbound = Outbound.of(
                 List.of(IpRange.parse("127.9.0.0/16").orElseThrow()),
                 List.of(IpRange.parse("127.0.0.1").orElseThrow()));

@@ -143,11 +143,14 @@ public final class CopyObject implements Operation {
     private ObjectCopy plan(Request request, Bucket bucket, Change change) throws RequestException {
         SourceVersion source = change.replacesTags() ? sources.open(request) : sources.openWithTags(request, bucket);
         CopyEncryption encrypted = encryption.ofCopy(request, bucket, source.version());
+        ObjectAttributes attributes = change.attributesOf(source.version());
+        boolean ontoItself =
+                source.bucket().id().equals(bucket.id()) && source.name().key().equals(request.key());
         NewObject target = new NewObject(
                 bucket,
                 request.key(),
                 change.written().owner(),
-                classes.assign(bucket, change.attributesOf(source.version())),
+                classes.assign(bucket, ontoItself ? attributes : ContentHeaders.withoutManifest(attributes)),
                 encrypted.chosen(),
                 change.condition(),
                 request.switches());

@@ -180,7 +180,7 @@ final class ObjectRead {
             throws RequestException {
         ObjectReply reply = objects.get(bucket, request.key(), version, window, new PermittedVersion(request));
         ObjectVersion found = reply.version();
-        request.notes().hasSize(found.size());
+        request.notes().reads(found);
         DataKeys keys = encryption.ofRead(request, found, CustomerKey.Place.TARGET);
         ReadConditions conditions = ReadConditions.of(request.headers());
         return switch (conditions.check(found.etag(), found.modifiedMillis(), request.nowMillis())) {

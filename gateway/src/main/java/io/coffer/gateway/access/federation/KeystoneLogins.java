@@ -1,0 +1,268 @@
+package io.coffer.gateway.access.federation;
+
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.identity.EntityInfo;
+import io.coffer.common.metadata.identity.Lineage;
+import io.coffer.common.metadata.identity.Session;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
+import io.coffer.gateway.access.auth.Credential;
+import io.coffer.gateway.access.auth.CredentialSource;
+import io.coffer.gateway.access.auth.SessionTokens;
+import io.coffer.gateway.access.identity.AccountKeys;
+import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.access.share.Turns;
+import io.coffer.gateway.core.audit.AuditEvent;
+import io.coffer.gateway.core.audit.AuditLog;
+import io.coffer.gateway.core.cache.Caches;
+import io.coffer.gateway.core.cache.Recent;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.outbound.Outbound;
+import io.coffer.gateway.core.policy.IdentityPolicy;
+import io.coffer.gateway.core.policy.Match;
+import io.coffer.gateway.core.policy.Rights;
+import io.coffer.gateway.core.sender.Identity;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Turns the tokens and EC2 credentials of a cloud's Keystone into identities. A project is the account that has its id as the name, and a user is a
+ * federated user of that account. Both are created at their first request. Roles are not stored, because two tokens of one user can differ in them.
+ * Thread-safe.
+ */
+public final class KeystoneLogins implements Measured {
+    /** The form of the ids of projects, and of the access keys that Keystone makes. */
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
+
+    private static final Pattern TOKEN = Pattern.compile("[\\x21-\\x7e]{1,2048}");
+    private static final int MAX_REMEMBERED = 20_000;
+
+    private final KeystoneSettings settings;
+    private final KeystoneClient client;
+    private final Identities identities;
+    private final FederatedUsers users;
+    private final AccountKeys accounts;
+    private final AuditLog audit;
+    private final InstantSource clock;
+    private final Turns questions =
+            new Turns("questions to Keystone", new Turns.Limits(16, 8, 256, Duration.ofSeconds(20)));
+
+    /** By the digest of a token, or by an access key. Refusals are kept apart and briefly, so that they cannot evict valid entries. */
+    private final Map<String, Vouched> known = Caches.ofEntries(MAX_REMEMBERED);
+
+    private final Recent<String, Optional<Vouched>> recent;
+
+    private record Vouched(KeystoneClient.Subject subject, Lineage user, long askedMillis) {}
+
+    /** The policies that stand for roles. They are parsed when they are first needed. */
+    private static final class Granted {
+        static final IdentityPolicy MEMBER = allowing("of a project's members", "\"s3:*\"");
+        static final IdentityPolicy READER =
+                allowing("of a project's readers", "[\"s3:GetObject\",\"s3:GetBucketLocation\",\"s3:List*\"]");
+
+        /** Lets every user accept what other accounts grant. */
+        static final IdentityPolicy GUEST = allowing(
+                "of a cloud's users",
+                "\"s3:*\",\"Condition\":{\"StringNotEquals\":{\"aws:ResourceAccount\":\"${aws:PrincipalAccount}\"}}");
+
+        private static IdentityPolicy allowing(String name, String actions) {
+            return IdentityPolicy.parseStored(
+                    "{\"Version\":\"2012-10-17\",\"Statement\":{\"Effect\":\"Allow\",\"Resource\":\"*\",\"Action\":"
+                            + actions + "}}",
+                    name);
+        }
+    }
+
+    public KeystoneLogins(
+            Sources sources,
+            Outbound outbound,
+            Identities identities,
+            AccountKeys accounts,
+            AuditLog audit,
+            InstantSource clock) {
+        this.settings = sources.settings().keystone();
+        this.client = new KeystoneClient(sources, outbound, clock);
+        this.identities = identities;
+        this.users = new FederatedUsers(identities);
+        this.accounts = accounts;
+        this.audit = audit;
+        this.clock = clock;
+        this.recent = new Recent<>(clock);
+    }
+
+    private boolean isConfigured() {
+        return !settings.url().isEmpty();
+    }
+
+    /** Whether a name has the form of a project's id, and a Keystone is configured. */
+    public boolean isProject(String name) {
+        return isConfigured() && ID.matcher(name).matches();
+    }
+
+    /** Whom a token stands for. Empty if it is not valid or not scoped to a project, and ServiceUnavailable if Keystone does not say. */
+    public Optional<Identity.Signed> withToken(String token, Party sender) throws RequestException {
+        if (!isConfigured() || !TOKEN.matcher(token).matches()) {
+            return Optional.empty();
+        }
+        Optional<Vouched> vouched = vouched(KeystoneClient.digest(token), sender, () -> client.ofToken(token));
+        return vouched.isEmpty() ? Optional.empty() : identity(vouched.get(), "");
+    }
+
+    /** Adds Keystone's EC2 credentials to the cluster's own keys, which come first. */
+    public CredentialSource behind(CredentialSource own) {
+        return !isConfigured()
+                ? own
+                : new CredentialSource() {
+                    @Override
+                    public Optional<Credential> find(String accessKey) throws RequestException {
+                        Optional<Credential> found = own.find(accessKey);
+                        return found.isPresent() || !ID.matcher(accessKey).matches() ? found : credential(accessKey);
+                    }
+
+                    @Override
+                    public Optional<Credential> findSession(String token, SessionTokens.Use use)
+                            throws RequestException {
+                        return own.findSession(token, use);
+                    }
+
+                    @Override
+                    public Optional<Session> readSession(String token, SessionTokens.Use use) {
+                        return own.readSession(token, use);
+                    }
+                };
+    }
+
+    /** All access keys are one party, because their senders are unknown here. So wrong keys leave places to tokens. */
+    private Optional<Credential> credential(String accessKey) throws RequestException {
+        Optional<Vouched> vouched =
+                vouched(accessKey, new Party("access keys", accessKey), () -> client.ofAccessKey(accessKey));
+        return vouched.isEmpty()
+                ? Optional.empty()
+                : identity(vouched.get(), accessKey)
+                        .map(holder -> new Credential(
+                                holder, vouched.get().subject().secret(), "", Long.MAX_VALUE, Long.MAX_VALUE, null));
+    }
+
+    private Optional<Vouched> vouched(
+            String name, Party sender, Recent.Lookup<Optional<KeystoneClient.Subject>> question)
+            throws RequestException {
+        Vouched last = known.get(name);
+        long now = clock.millis();
+        if (last != null
+                && now >= last.askedMillis()
+                && now - last.askedMillis() < settings.cache().toMillis()
+                && now < last.subject().expiresMillis()) {
+            return Optional.of(last);
+        }
+        return recent.get(name, () -> {
+            try (Turns.Turn _ = questions.enter(sender)) {
+                long asked = clock.millis();
+                KeystoneClient.Subject subject = question.run()
+                        .filter(found ->
+                                isProject(found.project()) && !found.user().isEmpty())
+                        .orElse(null);
+                if (subject == null) {
+                    known.remove(name);
+                    return Optional.empty();
+                }
+                Person person = new Person(
+                        Origins.ofKeystone(subject.user()), subject.user(), List.of(), Optional.empty(), Map.of());
+                Vouched vouched =
+                        new Vouched(subject, Lineage.of(users.admit(account(subject.project()), person)), asked);
+                known.put(name, vouched);
+                return Optional.of(vouched);
+            }
+        });
+    }
+
+    private Optional<Identity.Signed> identity(Vouched vouched, String accessKey) throws RequestException {
+        return identities.credentials().holderOf(vouched.user()).map(holder -> {
+            Rights rights = holder.rights().withGranted(Granted.GUEST);
+            if (hasAny(vouched, settings.roles())) {
+                rights = rights.withGranted(Granted.MEMBER);
+            } else if (hasAny(vouched, settings.readerRoles())) {
+                rights = rights.withGranted(Granted.READER);
+            }
+            return new Identity.Signed(holder.account(), accessKey, holder.principal(), rights, holder.standing());
+        });
+    }
+
+    private static boolean hasAny(Vouched vouched, List<String> roles) {
+        return roles.stream().anyMatch(role -> vouched.subject().roles().contains(role.toLowerCase(Locale.ROOT)));
+    }
+
+    /** Whether Keystone has given this sender a role with all rights in its project. */
+    public static boolean isMember(Identity sender) {
+        return sender.rights().policies(Match.Source.IDENTITY).contains(Granted.MEMBER);
+    }
+
+    /** The same user with the rights of such a role. */
+    public static Identity.Signed asMember(Identity.Signed user) {
+        return user.withRights(user.rights().withGranted(Granted.MEMBER));
+    }
+
+    /** The account of a project to which something is granted. It is created if Keystone has such a project. */
+    public Optional<Account> accountOf(String project, Party sender) throws RequestException {
+        if (identities.tenants().findAccount(project).isEmpty()) {
+            try (Turns.Turn _ = questions.enter(sender)) {
+                if (!client.hasProject(project)) {
+                    return Optional.empty();
+                }
+            }
+        }
+        return Optional.of(account(project));
+    }
+
+    /** The administrator of another tenant could give the name of a project to an account of its own, and would then get the project's data. */
+    public boolean mayHaveItsName(Account account) {
+        return !isProject(account.name())
+                || (!account.root() && account.tenant().equalsIgnoreCase(settings.tenant()));
+    }
+
+    private Account account(String project) throws RequestException {
+        Account account = identities.tenants().findAccount(project).orElse(null);
+        if (account == null) {
+            account = create(project);
+        }
+        if (!mayHaveItsName(account)) {
+            throw new RequestException(
+                            RequestError.ACCESS_DENIED, "This project is not admitted. The audit log says why.")
+                    .because("the account " + project + " is not in the tenant that federation.keystone.tenant names");
+        }
+        return account;
+    }
+
+    private Account create(String project) throws RequestException {
+        try {
+            Account account = accounts.createAccount(project, "", EntityInfo.fold(settings.tenant()));
+            audit.record(AuditEvent.begin(
+                            AuditEvent.Api.KEYSTONE, "", clock.millis(), InetSocketAddress.createUnresolved("", 0))
+                    .operation("CreateProjectAccount")
+                    .target(project)
+                    .detail("account", account.id())
+                    .succeeded(200));
+            return account;
+        } catch (RefusedException e) {
+            // Another request may have created it at the same moment.
+            return identities
+                    .tenants()
+                    .findAccount(project)
+                    .orElseThrow(() -> new RequestException(RequestError.SERVICE_UNAVAILABLE)
+                            .because("the account " + project + " cannot be created: " + e.getMessage()));
+        }
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return client.metrics();
+    }
+}

@@ -1,0 +1,176 @@
+package io.coffer.gateway.api.swift;
+
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.UriEncoding;
+import io.coffer.gateway.core.json.JsonException;
+import io.coffer.gateway.core.json.JsonReader;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Checks and reads the manifests of static large objects. Thread-safe. */
+final class StaticManifests {
+    static final int MAX_SEGMENTS = 1000;
+    static final int MAX_BYTES = 2 << 20;
+
+    private static final Set<String> FIELDS = Set.of("path", "etag", "size_bytes", "range");
+
+    private final ContainerNames names;
+
+    /** A manifest as it is stored, with its mark. */
+    record Checked(Manifest.Static mark, ByteBuffer document) {}
+
+    StaticManifests(ContainerNames names) {
+        this.names = names;
+    }
+
+    /** Compares a client's manifest with the segments, which the client must be allowed to read. */
+    Checked check(Call call, Account account, Address address, JsonNode given) throws RequestException {
+        if (!given.isArray() || given.isEmpty()) {
+            throw Texts.invalid("A manifest must be a JSON list of segments.");
+        }
+        if (given.size() > MAX_SEGMENTS) {
+            throw new RequestException(
+                    RequestError.ENTITY_TOO_LARGE, "A manifest has at most " + MAX_SEGMENTS + " segments.");
+        }
+        ArrayNode stored = JsonNodeFactory.instance.arrayNode();
+        for (JsonNode entry : given) {
+            stored.add(checkSegment(call, account, address, entry));
+        }
+        byte[] document = Texts.utf8(stored.toString());
+        if (document.length > MAX_BYTES) {
+            throw new RequestException(
+                    RequestError.ENTITY_TOO_LARGE, "A manifest has at most " + MAX_BYTES + " bytes.");
+        }
+        return new Checked(markOf(stored), ByteBuffer.wrap(document));
+    }
+
+    private ObjectNode checkSegment(Call call, Account account, Address manifest, JsonNode entry)
+            throws RequestException {
+        if (!entry.path("path").isString() || !FIELDS.containsAll(entry.propertyNames())) {
+            throw Texts.invalid("A segment has a path, and may have an etag, size_bytes and a range.");
+        }
+        Address address = manifest.sibling(entry.path("path").asString());
+        String name = "/" + address.container() + "/" + address.object();
+        if (address.object().isEmpty() || address.equals(manifest)) {
+            throw wrong(name, "A segment must be another object");
+        }
+        ObjectVersion version;
+        try {
+            version = S3Call.of(
+                            call, "HEAD", names.require(call, account, address.container(), false), address.object())
+                    .run()
+                    .version();
+        } catch (RequestException e) {
+            throw e.error().status() == 404 ? wrong(name, "404 Not Found") : e;
+        }
+        if (Manifest.of(version) != null) {
+            throw wrong(name, "A segment cannot be a large object here");
+        }
+        if (entry.hasNonNull("etag")
+                && !Texts.unquoted(entry.path("etag").asString("")).equals(version.etag())) {
+            throw wrong(name, "Etag Mismatch");
+        }
+        if (entry.hasNonNull("size_bytes") && entry.path("size_bytes").asLong(-1) != version.size()) {
+            throw wrong(name, "Size Mismatch");
+        }
+        ObjectNode checked = ObjectHeaders.listed(version).put("name", name);
+        if (entry.hasNonNull("range")) {
+            Span span = Span.of("bytes=" + entry.path("range").asString(""), version.size())
+                    .filter(found -> found.length() > 0)
+                    .orElseThrow(() -> wrong(name, "Unsatisfiable Range"));
+            if (span.length() < version.size()) {
+                checked.put("range", span.toString());
+            }
+        }
+        return checked;
+    }
+
+    private static RequestException wrong(String segment, String why) {
+        return Texts.invalid("Errors:\n" + UriEncoding.path(segment) + ", " + why);
+    }
+
+    private static Manifest.Static markOf(JsonNode stored) {
+        String tags = stored.valueStream()
+                .map(entry -> entry.path("hash").asString("")
+                        + (entry.has("range") ? ":" + entry.path("range").asString("") + ";" : ""))
+                .collect(Collectors.joining());
+        return new Manifest.Static(
+                stored.valueStream().mapToLong(entry -> spanOf(entry).length()).sum(), Texts.md5(tags));
+    }
+
+    private static Span spanOf(JsonNode entry) {
+        long size = entry.path("bytes").asLong(0);
+        return Span.of("bytes=" + entry.path("range").asString(""), size).orElse(new Span(0, size));
+    }
+
+    /** The stored list of a version's segments. */
+    JsonNode read(Call call, Bucket bucket, ObjectVersion version) throws RequestException {
+        if (version.size() <= MAX_BYTES) {
+            call.hold((int) version.size());
+            MemorySink sink = new MemorySink(ByteBuffer.allocate((int) version.size()));
+            try {
+                S3Call.of(call, "GET", bucket, version.key())
+                        .header("If-Match", version.etag())
+                        .into((_, _) -> sink)
+                        .run();
+                JsonNode stored = JsonReader.tree(sink.bytes().array());
+                if (markOf(stored).equals(Manifest.of(version))) {
+                    return stored;
+                }
+            } catch (JsonException e) {
+                // An S3 client has appended to it.
+            } catch (RequestException e) {
+                throw e.error() == RequestError.PRECONDITION_FAILED
+                        ? new RequestException(RequestError.SERVICE_UNAVAILABLE, "The object has just been replaced.")
+                        : e;
+            }
+        }
+        throw Segment.conflict("The manifest of the large object was changed through another protocol.");
+    }
+
+    /** A stored list in the form in which a client sends it. */
+    static ArrayNode asSent(JsonNode stored) {
+        ArrayNode sent = JsonNodeFactory.instance.arrayNode();
+        for (JsonNode entry : stored) {
+            ObjectNode segment = sent.addObject()
+                    .put("path", entry.path("name").asString(""))
+                    .put("etag", entry.path("hash").asString(""))
+                    .put("size_bytes", entry.path("bytes").asLong(0));
+            if (entry.has("range")) {
+                segment.set("range", entry.path("range"));
+            }
+        }
+        return sent;
+    }
+
+    List<Segment> segments(Account account, Address manifest, JsonNode stored) throws RequestException {
+        Map<String, Bucket> buckets = new HashMap<>();
+        List<Segment> segments = new ArrayList<>();
+        for (JsonNode entry : stored) {
+            Address address = manifest.sibling(entry.path("name").asString(""));
+            Bucket bucket = buckets.get(address.container());
+            if (bucket == null) {
+                bucket = names.find(account, address.container(), false)
+                        .orElseThrow(() -> Segment.conflict("The container of a segment was deleted."));
+                buckets.put(address.container(), bucket);
+            }
+            Span span = spanOf(entry);
+            segments.add(new Segment(
+                    bucket, address.object(), entry.path("hash").asString(""), span.first(), span.length()));
+        }
+        return segments;
+    }
+}

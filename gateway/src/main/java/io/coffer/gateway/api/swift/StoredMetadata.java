@@ -1,0 +1,74 @@
+package io.coffer.gateway.api.swift;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.gateway.core.cache.Recent;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.Refusals;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+
+/** Reads and changes the {@link Metadata} of accounts and containers. The caller has authorised the sender. Thread-safe. */
+final class StoredMetadata {
+    private final SwiftParts parts;
+    private final Recent<AccountId, Metadata> recent;
+
+    @FunctionalInterface
+    interface Change {
+        Metadata of(Metadata before) throws RequestException;
+    }
+
+    StoredMetadata(SwiftParts parts) {
+        this.parts = parts;
+        this.recent = new Recent<>(parts.clock(), _ -> Metadata.MAX_BYTES, _ -> 0);
+    }
+
+    Metadata of(Account account) throws RequestException {
+        return value(account).read().value();
+    }
+
+    /** As it was at most a second ago. */
+    Metadata recent(Account account) throws RequestException {
+        return recent.get(account.id(), () -> of(account));
+    }
+
+    void change(Account account, Change change) throws RequestException {
+        try {
+            value(account).<RequestException>update(change::of);
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        } finally {
+            recent.forget(account.id());
+        }
+    }
+
+    private NamedValue<Metadata, RequestException> value(Account account) {
+        return new NamedValue<>(
+                parts.metadata(),
+                ValueNames.ACCOUNT_SWIFT + account.id().value(),
+                Metadata.EMPTY,
+                Metadata::decode,
+                StoredMetadata::bytes);
+    }
+
+    Metadata of(Bucket bucket) throws RequestException {
+        return Objects.requireNonNullElse(
+                parts.documents().find(bucket, DocumentKind.SWIFT, Metadata.class, Metadata::decode), Metadata.EMPTY);
+    }
+
+    void change(Bucket bucket, Change change) throws RequestException {
+        parts.bucketService().change(bucket, DocumentKind.SWIFT, before -> {
+            Metadata after = change.of(Metadata.decode(before));
+            return after.equals(Metadata.EMPTY) ? null : bytes(after);
+        });
+    }
+
+    private static ByteBuffer bytes(Metadata metadata) {
+        return ByteBuffer.wrap(Texts.utf8(metadata.encode()));
+    }
+}

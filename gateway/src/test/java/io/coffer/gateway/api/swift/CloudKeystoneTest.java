@@ -1,0 +1,195 @@
+package io.coffer.gateway.api.swift;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.gateway.MemoryGateways;
+import io.coffer.gateway.access.federation.DirectorySettings;
+import io.coffer.gateway.access.federation.FederationSettings;
+import io.coffer.gateway.access.federation.KeystoneSettings;
+import io.coffer.gateway.access.federation.Sources;
+import io.coffer.gateway.api.admin.route.Sender;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tokens and EC2 credentials of a Keystone that the test imitates. {@code OpenStackIT} has the real one. */
+class CloudKeystoneTest extends SwiftFixture {
+    private static final String RED = "a".repeat(32);
+    private static final String BLUE = "b".repeat(32);
+    private static final String ACCESS = "c".repeat(32);
+
+    /** The valid tokens. Each is a project, a user and a role, with dots between them. */
+    private final Set<String> tokens = ConcurrentHashMap.newKeySet();
+
+    private final AtomicInteger logins = new AtomicInteger();
+    private HttpServer keystone;
+    private volatile int outage;
+
+    @BeforeEach
+    void startKeystone() throws Exception {
+        keystone = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        keystone.createContext("/v3", this::answer);
+        keystone.start();
+        KeystoneSettings settings = new KeystoneSettings(
+                "http://127.0.0.1:" + keystone.getAddress().getPort() + "/v3",
+                "",
+                "coffer",
+                "password",
+                "",
+                "service",
+                "Default",
+                List.of("member"),
+                List.of("reader"),
+                "",
+                Duration.ofSeconds(30),
+                Duration.ofSeconds(30));
+        store.sources = Sources.load(
+                new FederationSettings(
+                        new DirectorySettings(), List.of(), new FederationSettings.Certificates(), settings, ""),
+                _ -> new byte[0]);
+        store.gateway = store.newGateway();
+    }
+
+    @AfterEach
+    void stopKeystone() {
+        keystone.stop(0);
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        String path = exchange.getRequestURI().getPath();
+        String subject = path.equals("/v3/s3tokens")
+                ? RED + ".ann.member"
+                : String.valueOf(exchange.getRequestHeaders().getFirst("X-Subject-Token"));
+        int status = 200;
+        String body = "{}";
+        if (outage != 0) {
+            status = outage;
+        } else if (path.equals("/v3/auth/tokens") && exchange.getRequestMethod().equals("POST")) {
+            exchange.getResponseHeaders().add("X-Subject-Token", "service" + logins.incrementAndGet());
+        } else if (!("service" + logins.get())
+                .equals(exchange.getRequestHeaders().getFirst("X-Auth-Token"))) {
+            status = 401;
+        } else if (tokens.contains(subject)) {
+            body =
+                    "{'token':{'project':{'id':'%s'},'user':{'id':'%s'},'roles':[{'name':'%s'}],'expires_at':'2030-01-01T00:00:00.000000Z'}}"
+                            .formatted((Object[]) subject.split("\\.", -1));
+        } else if (path.equals(
+                "/v3/credentials/" + HexFormat.of().formatHex(ChecksumAlgorithm.SHA256.digest(Texts.utf8(ACCESS))))) {
+            body = "{'credential':{'blob':'{\\'secret\\':\\'ec2 secret\\'}'}}";
+        } else if (path.equals("/v3/projects/" + BLUE)) {
+            body = "{'project':{}}";
+        } else {
+            status = 404;
+        }
+        try (exchange) {
+            exchange.sendResponseHeaders(status, body.length());
+            exchange.getResponseBody().write(Texts.utf8(body.replace('\'', '"')));
+        }
+    }
+
+    private Sender user(String project, String name, String role) {
+        tokens.add(project + "." + name + "." + role);
+        return new Sender(project + "." + name + "." + role, "/v1/AUTH_" + project);
+    }
+
+    @Test
+    void projectsAreAccountsAndRolesAreRights() {
+        Sender ann = user(RED, "ann", "member");
+        Sender bob = user(BLUE, "bob", "member");
+        for (Sender sender : List.of(ann, bob)) {
+            sender.put("/volumebackups", "");
+            sender.put("/volumebackups/o", sender.path);
+        }
+        assertThat(ann.get("/volumebackups/o")).isEqualTo(ann.path);
+        bob.at(ann).expect(403, "GET", "/volumebackups/o", "");
+
+        Sender reading = user(RED, "ann", "reader");
+        ann.expect(204, "POST", "", "", "X-Account-Meta-Temp-Url-Key", "key");
+        assertThat(reading.get("/volumebackups/o")).isEqualTo(ann.path);
+        assertThat(reading.header("", "X-Account-Meta-Temp-Url-Key")).isNull();
+        assertThat(user(RED, "carl", "member").header("", "X-Account-Meta-Temp-Url-Key"))
+                .isEqualTo("key");
+        assertThat(visitor.at(ann).get(link(ann, "GET", "/volumebackups/o", "key")))
+                .isEqualTo(ann.path);
+        reading.expect(403, "DELETE", "/volumebackups/o", "");
+        user(RED, "dora", "guest").expect(403, "GET", "/volumebackups/o", "");
+        user("", "ann", "admin").at(ann).expect(401, "GET", "", "");
+    }
+
+    @Test
+    void anAclNamesUsersWhoHaveNeverCome() {
+        Sender ann = user(RED, "ann", "member");
+        ann.put("/images", "", "X-Container-Read", BLUE + ":bob," + RED + ":dora," + "d".repeat(32) + ":*,other:*");
+        ann.put("/images/o", "image");
+        assertThat(user(BLUE, "bob", "guest").at(ann).get("/images/o")).isEqualTo("image");
+        assertThat(user(RED, "dora", "guest").get("/images/o")).isEqualTo("image");
+        user(BLUE, "eve", "member").at(ann).expect(403, "GET", "/images/o", "");
+        other.at(ann).expect(403, "GET", "/images/o", "");
+        assertThat(store.metadata.accounts()).extracting(Account::name).doesNotContain("d".repeat(32));
+    }
+
+    @Test
+    void aRevokedTokenIsRefusedAndABusyKeystoneIsNoRefusal() {
+        Sender ann = user(RED, "ann", "member");
+        ann.put("/box", "");
+        for (int status : List.of(401, 403, 429, 503)) {
+            store.pass(Duration.ofSeconds(31));
+            outage = status;
+            ann.expect(503, "GET", "", "");
+        }
+        outage = 0;
+        store.pass(Duration.ofSeconds(5));
+        assertThat(ann.get("")).isEqualTo("box\n");
+        store.pass(Duration.ofSeconds(31));
+        logins.incrementAndGet();
+        assertThat(ann.get("")).isEqualTo("box\n");
+
+        tokens.clear();
+        store.pass(Duration.ofSeconds(31));
+        ann.expect(401, "GET", "", "");
+        assertThat(store.gateway.metrics().value("coffer.keystone.failures")).isEqualTo(4);
+    }
+
+    @Test
+    void anEc2CredentialSignsRequestsOfS3() {
+        Sender ann = user(RED, "ann", "member");
+        MemoryGateways.Client signer = store.withKey(s3.account, ACCESS, "ec2 secret");
+        signer.ok("PUT", "/box", "");
+        signer.ok("PUT", "/box/o", "signed");
+        assertThat(ann.get("/box/o")).isEqualTo("signed");
+        assertThat(store.withKey(s3.account, ACCESS, "guess")
+                        .send("GET", "/", "")
+                        .text())
+                .contains("SignatureDoesNotMatch");
+        assertThat(store.withKey(s3.account, RED, "guess").send("GET", "/", "").text())
+                .contains("InvalidAccessKeyId");
+
+        store.pass(Duration.ofSeconds(31));
+        outage = 503;
+        assertThat(signer.send("GET", "/", "").status()).isEqualTo(503);
+        s3.ok("GET", "/", "");
+        outage = 0;
+        tokens.clear();
+        assertThat(signer.send("GET", "/", "").text()).contains("InvalidAccessKeyId");
+    }
+
+    @Test
+    void anotherTenantCannotTakeOverAProjectByItsName() throws Exception {
+        store.gateway.identities().tenants().create("rogue", "");
+        store.gateway.accounts().createAccount(RED, "", "rogue");
+        user(RED, "ann", "member").expect(401, "PUT", "/box", "");
+    }
+}

@@ -1,0 +1,211 @@
+package io.coffer.gateway.api.swift;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.gateway.access.identity.AccessKeys;
+import io.coffer.gateway.api.admin.route.Sender;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.switches.Choices;
+import io.coffer.gateway.core.switches.Switch;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Large objects, temporary links and ACLs, and what strangers can reach with them. */
+class SharingTest extends SwiftFixture {
+    private static final String SEGMENTS = "[{\"path\":\"/parts/big/1\"},{\"path\":\"parts/big/2\",\"size_bytes\":4}]";
+    private static final String ONLY_BOX =
+            "{'Version':'2012-10-17','Statement':{'Effect':'Allow','Action':'s3:*','Resource':['arn:aws:s3:::box','arn:aws:s3:::box/*']}}";
+
+    @BeforeEach
+    void segments() {
+        team.put("/box", "");
+        team.put("/parts", "");
+        team.put("/parts/big/1", "abc");
+        team.put("/parts/big/2", "defg");
+        team.put("/box/dynamic", "", "X-Object-Manifest", "parts/big/");
+        team.put("/box/static?multipart-manifest=put", SEGMENTS);
+        team.put("/box/plain", "plain", "X-Object-Meta-Private", "1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/box/dynamic", "/box/static"})
+    void aLargeObjectIsItsSegments(String object) {
+        String etag = '"' + Texts.md5(Texts.md5("abc") + Texts.md5("defg")) + '"';
+        team.expect(202, "POST", object, "", "X-Object-Meta-A", "1");
+        assertThat(team.get(object, "If-Match", etag)).isEqualTo("abcdefg");
+        assertThat(team.expect(200, "HEAD", object, "").announced()).isEqualTo(7);
+        assertThat(team.expect(206, "GET", object, "", "Range", "bytes=2-4").text())
+                .isEqualTo("cde");
+        team.expect(416, "GET", object, "", "Range", "bytes=7-");
+        team.expect(304, "GET", object, "", "If-None-Match", etag);
+
+        team.put("/box/content", "", "X-Copy-From", object);
+        assertThat(s3.ok("GET", "/box/content", "").text()).isEqualTo("abcdefg");
+        team.put("/box/manifest?multipart-manifest=get", "", "X-Copy-From", object);
+        assertThat(team.header("/box/manifest", "Etag")).isEqualTo(etag);
+    }
+
+    @Test
+    void aStaticManifestPinsItsSegments() {
+        assertThat(team.get("/box?prefix=static&format=json")).contains("\"bytes\":7");
+        team.put("/box/cut?multipart-manifest=put", "[{\"path\":\"/parts/big/2\",\"range\":\"1-2\"}]");
+        assertThat(team.get("/box/cut")).isEqualTo("ef");
+        for (String wrong : List.of(
+                "{}",
+                "[",
+                "[{\"path\":\"/parts/none\"}]",
+                "[{\"path\":\"/box/static\"}]",
+                SEGMENTS.replace("4", "5"))) {
+            team.expect(400, "PUT", "/box/wrong?multipart-manifest=put", wrong);
+        }
+
+        team.put("/parts/big/2", "DEFG");
+        assertThat(team.get("/box/dynamic")).isEqualTo("abcDEFG");
+        assertThat(team.expect(200, "GET", "/box/static", "").finished()).isFalse();
+        team.expect(409, "GET", "/box/static", "", "Range", "bytes=4-");
+
+        assertThat(team.expect(200, "DELETE", "/box/static?multipart-manifest=delete", "")
+                        .text())
+                .contains("Number Deleted: 3");
+        team.expect(204, "GET", "/parts", "");
+    }
+
+    @Test
+    void segmentsAreReadWithTheRightsOfTheReader() {
+        team.expect(204, "POST", "/box", "", "X-Container-Read", ".r:*");
+        assertThat(visitor.get("/box/plain")).isEqualTo("plain");
+        visitor.expect(401, "GET", "/box/dynamic", "");
+        visitor.expect(401, "GET", "/box/static", "");
+
+        team.expect(204, "POST", "/parts", "", "X-Container-Read", ".r:*,.rlistings");
+        assertThat(visitor.get("/box/dynamic")).isEqualTo("abcdefg");
+    }
+
+    @Test
+    void noWriterCanMakeALinkDeliverWhatItMayNotRead() throws Exception {
+        team.expect(204, "POST", "", "", "X-Account-Meta-Temp-Url-Key", "key");
+        assertThat(visitor.get(link(team, "GET", "/box/dynamic", "key"))).isEqualTo("abcdefg");
+
+        Sender confined = signIn(s3.account, ONLY_BOX);
+        confined.expect(403, "PUT", "/box/mine", "", "X-Object-Manifest", "parts/");
+        confined.expect(403, "PUT", "/box/mine", "", "X-Object-Manifest", "future/");
+        confined.expect(403, "POST", "/box/plain", "", "X-Object-Manifest", "parts/");
+        confined.expect(403, "PUT", "/box/mine?multipart-manifest=put", SEGMENTS);
+        for (String source : List.of("/box/dynamic", "/box/static")) {
+            confined.expect(403, "PUT", "/box/mine", "", "X-Copy-From", source);
+            confined.expect(403, "PUT", "/box/mine?multipart-manifest=get", "", "X-Copy-From", source);
+        }
+        String upload = link(team, "PUT", "/box/mine", "key");
+        visitor.expect(400, "PUT", upload, "", "X-Object-Manifest", "parts/");
+        visitor.expect(400, "PUT", upload, "", "X-Copy-From", "/parts/big/1");
+        visitor.expect(400, "PUT", upload + "&multipart-manifest=put", SEGMENTS);
+
+        String download = link(team, "GET", "/box/mine", "key");
+        s3.ok(
+                "PUT",
+                "/box/mine",
+                "own",
+                "swift-manifest",
+                "dynamic parts/",
+                "x-amz-meta-swift-manifest",
+                "dynamic parts/",
+                "X-Object-Manifest",
+                "parts/");
+        assertThat(visitor.get(download)).isEqualTo("own");
+        s3.ok("PUT", "/box/mine", "", "x-amz-copy-source", "/box/dynamic");
+        assertThat(visitor.get(download)).isEmpty();
+    }
+
+    @Test
+    void aLinkIsForOneMethodObjectAndTime() {
+        team.expect(204, "POST", "/box", "", "X-Container-Meta-Temp-Url-Key", "key");
+        String link = link(team, "GET", "/box/plain", "key");
+        Headers headers = visitor.expect(200, "HEAD", link, "").headers();
+        assertThat(headers.first("Content-Disposition")).startsWith("attachment; filename=\"plain\"");
+        assertThat(headers.first("X-Object-Meta-Private")).isNull();
+
+        visitor.expect(401, "DELETE", link, "");
+        visitor.expect(401, "GET", link.replace("plain", "static"), "");
+        visitor.expect(401, "GET", link + "0", "");
+        visitor.expect(401, "GET", link(team, "GET", "/box/plain", "guess"), "");
+        visitor.expect(401, "GET", link(team, "GET", "/parts/big/1", "key"), "");
+        visitor.expect(403, "GET", link(team, "GET", "/box/static", "key"), "");
+        store.pass(Duration.ofMinutes(2));
+        visitor.expect(401, "GET", link, "");
+    }
+
+    @Test
+    void aKeyGivesNoMoreThanItsSetterHasAndIsHiddenFromOthers() throws Exception {
+        AccessKeys.Issued key = newKey(
+                s3.account,
+                "{'Version':'2012-10-17','Statement':[{'Effect':'Allow','Action':'s3:*','Resource':'*'},"
+                        + "{'Effect':'Deny','Action':'s3:GetObject','Resource':'arn:aws:s3:::parts/*'}]}");
+        Sender limited = signIn(key);
+        limited.expect(204, "POST", "", "", "X-Account-Meta-Temp-Url-Key", "limited");
+        team.expect(204, "POST", "", "", "X-Account-Meta-Temp-Url-Key-2", "root");
+        assertThat(limited.header("", "X-Account-Meta-Temp-Url-Key")).isEqualTo("limited");
+        assertThat(limited.header("", "X-Account-Meta-Temp-Url-Key-2")).isNull();
+        assertThat(team.header("", "X-Account-Meta-Temp-Url-Key")).isEqualTo("limited");
+
+        visitor.expect(403, "GET", link(team, "GET", "/parts/big/1", "limited"), "");
+        assertThat(visitor.get(link(team, "GET", "/box/plain", "limited"))).isEqualTo("plain");
+        store.gateway.accounts().deleteKey(key.key().accessKey());
+        store.pass(Duration.ofSeconds(2));
+        visitor.expect(401, "GET", link(team, "GET", "/box/plain", "limited"), "");
+    }
+
+    @Test
+    void anAclIsAPartOfTheBucketPolicy() {
+        s3.ok(
+                "PUT",
+                "/box?policy",
+                "{'Version':'2012-10-17','Statement':{'Effect':'Deny','Principal':'*','Action':'s3:DeleteObject','Resource':'arn:aws:s3:::box/plain'}}"
+                        .replace('\'', '"'));
+        team.expect(
+                204,
+                "POST",
+                "/box",
+                "",
+                "X-Container-Read",
+                "other:*, unknown:someone, .rlistings",
+                "X-Container-Write",
+                "other:*",
+                "X-Container-Meta-Temp-Url-Key",
+                "key");
+        assertThat(team.header("/box", "X-Container-Read")).isEqualTo("other:*,unknown:someone,.rlistings");
+        Sender guest = other.at(team);
+        assertThat(guest.get("/box?prefix=p")).isEqualTo("plain\n");
+        assertThat(guest.header("/box", "X-Container-Read")).isNull();
+        assertThat(guest.header("/box", "X-Container-Meta-Temp-Url-Key")).isNull();
+        guest.put("/box/gift", "1");
+        guest.expect(403, "DELETE", "/box/plain", "");
+        guest.expect(403, "POST", "/box", "", "X-Container-Read", ".r:*");
+        visitor.expect(401, "GET", "/box", "");
+
+        team.expect(204, "POST", "/box", "", "X-Container-Read", "*:*", "X-Remove-Container-Write", "x");
+        assertThat(guest.get("/box/gift")).isEqualTo("1");
+        guest.expect(403, "PUT", "/box/gift", "2");
+        visitor.expect(401, "GET", "/box/gift", "");
+        assertThat(s3.ok("GET", "/box?policy", "").text())
+                .contains("Deny", "SwiftRead")
+                .doesNotContain("SwiftWrite");
+        team.expect(400, "POST", "/box", "", "X-Container-Read", ".r:example.org");
+        team.expect(400, "POST", "/box", "", "X-Container-Write", ".r:*");
+    }
+
+    @Test
+    void aPublicAccessBlockAndAnAccessModeHold() throws Exception {
+        store.set("box", Switch.PUBLIC_ACCESS, Choices.PublicAccessMode.DENY);
+        team.expect(403, "POST", "/box", "", "X-Container-Read", ".r:*");
+        team.expect(403, "POST", "/box", "", "X-Container-Read", "*:*");
+        team.expect(204, "POST", "/box", "", "X-Container-Read", "other:*");
+
+        store.set("parts", Switch.ACCESS_MODE, Choices.AccessMode.WRITE_ONLY);
+        team.expect(403, "GET", "/box/static", "");
+        team.expect(403, "PUT", "/box/copy", "", "X-Copy-From", "/box/dynamic");
+    }
+}
