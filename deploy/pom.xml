@@ -335,6 +335,12 @@
                     <require>/usr/sbin/useradd</require>
                     <require>libstdc++.so.6()(64bit)</require>
                   </requires>
+                  <suggests>
+                    <suggest>fuse3</suggest>
+                    <suggest>nfs-ganesha</suggest>
+                    <suggest>nfs-ganesha-vfs</suggest>
+                    <suggest>samba</suggest>
+                  </suggests>
                   <!-- Only after the transaction are the files of the previous version gone. -->
                   <afterTransaction><file>${packages.sources}/control/postinst</file></afterTransaction>
                   <beforeRemoval><file>${packages.sources}/control/prerm</file></beforeRemoval>

@@ -11,6 +11,7 @@ import io.coffer.deploy.cli.cluster.ClusterCommand;
 import io.coffer.deploy.cli.pod.PodCommand;
 import io.coffer.deploy.cli.setup.JoinCommand;
 import io.coffer.deploy.cli.setup.SetupCommand;
+import io.coffer.deploy.cli.setup.ShareCommand;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.Collection;
@@ -41,6 +42,7 @@ public final class Coffer implements Callable<Integer> {
             RoleCommands.Metaserver.class,
             RoleCommands.Dataserver.class,
             HardwareAgentCommand.class,
+            ShareCommand.class,
             ClusterCommand.class,
             PodCommand.class,
             RestoreCommand.class,

@@ -184,7 +184,7 @@ public final class StoreProcess implements AutoCloseable {
     }
 
     /** The program that users run; where these tests run on classes that aren't packaged, the same with those. */
-    private static List<String> program(String javaOptions) throws IOException {
+    static List<String> program(String javaOptions) throws IOException {
         String classes = System.getProperty("java.class.path");
         Path built = Checkout.directory().resolve("deploy/target");
         if (classes.contains(built.resolve("coffer.jar").toString())) {

@@ -15,6 +15,7 @@ final class JsonOptionTest {
             "coffer metaserver",
             "coffer dataserver",
             "coffer hardware",
+            "coffer share run",
             "coffer pod");
 
     @Test

@@ -79,7 +79,7 @@ class SystemdUnitsIT {
                         .toString());
             }
         }
-        assertThat(command).hasSize(2 + 6);
+        assertThat(command).hasSize(2 + 7);
         assertThat(Release.run(temp, Map.of(), command.toArray(String[]::new)))
                 .as("complaints of systemd")
                 .isEmpty();

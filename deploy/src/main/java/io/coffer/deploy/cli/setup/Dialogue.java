@@ -68,6 +68,12 @@ final class Dialogue {
         note(check, "warning", detail);
     }
 
+    /** Returns false, which is the result of the check. */
+    boolean failed(String check, String detail) {
+        note(check, "failed", detail);
+        return false;
+    }
+
     private void note(String check, String result, String detail) {
         document.withArrayProperty("checks")
                 .addObject()

@@ -237,7 +237,7 @@ final class HostFiles {
     }
 
     /** The file appears whole and with its permissions, whatever the umask. */
-    private static void write(Path file, String text, String permissions) throws IOException {
+    static void write(Path file, String text, String permissions) throws IOException {
         Path directory = file.resolveSibling(".").normalize();
         createDirectory(directory);
         Path draft = Files.createTempFile(directory, ".setup", "");

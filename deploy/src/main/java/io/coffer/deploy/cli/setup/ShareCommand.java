@@ -1,0 +1,290 @@
+package io.coffer.deploy.cli.setup;
+
+import io.coffer.common.config.ConfigException;
+import io.coffer.deploy.cli.StopSignal;
+import io.coffer.deploy.config.SecretVariable;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.ProcessLog;
+import io.coffer.deploy.observe.ServiceStatus;
+import io.coffer.deploy.share.ShareConfig;
+import io.coffer.deploy.share.ShareService;
+import io.coffer.deploy.share.StateDirectory;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+
+/** {@code coffer share}. */
+@Command(
+        name = "share",
+        description = "Share buckets by SMB and NFS from this host. It needs root.",
+        mixinStandardHelpOptions = true,
+        subcommands = {
+            ShareCommand.Add.class,
+            ShareCommand.Remove.class,
+            ShareCommand.Check.class,
+            ShareCommand.Run.class
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
+public final class ShareCommand implements Callable<Integer> {
+    private static final String STATE = "/var/lib/coffer-share";
+    private static final String STATE_HELP =
+            "The directory for file handles, SMB passwords and unfinished files. Default: " + STATE;
+
+    private final Machine machine;
+
+    @Spec
+    private CommandSpec spec;
+
+    public ShareCommand() {
+        this(Machine.local());
+    }
+
+    ShareCommand(Machine machine) {
+        this.machine = machine;
+    }
+
+    @Override
+    public Integer call() {
+        throw new CommandLine.ParameterException(spec.commandLine(), "Missing required command");
+    }
+
+    /** What all subcommands have. */
+    @SuppressWarnings("NullAway.Init")
+    abstract static class Step implements Callable<Integer> {
+        @ParentCommand
+        ShareCommand parent;
+
+        @Spec
+        CommandSpec spec;
+
+        @Option(
+                names = "--config",
+                paramLabel = "DIRECTORY",
+                description =
+                        "The directory of the shares' files. With this option, the service coffer-share is left alone. Default: /etc/coffer-share")
+        private @Nullable Path directory;
+
+        abstract int run(ShareHost host, Dialogue dialogue)
+                throws SetupException, StartException, ConfigException, IOException, InterruptedException;
+
+        boolean json() {
+            return false;
+        }
+
+        @Override
+        public final Integer call() throws InterruptedException {
+            Dialogue dialogue = new Dialogue(spec.commandLine().getOut(), json(), Optional.empty());
+            try {
+                return run(new ShareHost(parent.machine, directory, dialogue), dialogue);
+            } catch (ConfigException | IllegalArgumentException e) {
+                return fail(dialogue, String.valueOf(e.getMessage()), ExitCode.USAGE);
+            } catch (AccessDeniedException e) {
+                return fail(
+                        dialogue,
+                        "access to " + e.getFile() + " is denied: run this command as root",
+                        ExitCode.SOFTWARE);
+            } catch (SetupException | StartException | IOException e) {
+                return fail(
+                        dialogue,
+                        e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()),
+                        ExitCode.SOFTWARE);
+            } finally {
+                dialogue.end();
+            }
+        }
+
+        private int fail(Dialogue dialogue, String message, int exitCode) {
+            dialogue.document().put("error", message);
+            spec.commandLine().getErr().println("coffer: " + message);
+            spec.commandLine().getErr().flush();
+            return exitCode;
+        }
+    }
+
+    /** A subcommand that ends with a result. */
+    abstract static class Reporting extends Step {
+        @Option(names = "--json", description = "Print one JSON document.")
+        private boolean json;
+
+        @Override
+        boolean json() {
+            return json;
+        }
+    }
+
+    @Command(
+            name = "add",
+            description =
+                    "Check and add a share, and restart the service. Its key comes from COFFER_ACCESS_KEY and COFFER_SECRET_KEY, or from the files that these variables name with the suffix _FILE.",
+            mixinStandardHelpOptions = true)
+    static final class Add extends Reporting {
+        @Parameters(paramLabel = "NAME", description = "The name of the share.")
+        private String name = "";
+
+        @Option(names = "--endpoint", paramLabel = "URL", required = true, description = "The S3 address of the store.")
+        private String endpoint = "";
+
+        @Option(names = "--bucket", paramLabel = "BUCKET", required = true, description = "The bucket to share.")
+        private String bucket = "";
+
+        @Option(names = "--prefix", paramLabel = "FOLDER", description = "Share only this folder of the bucket.")
+        private String prefix = "";
+
+        @Option(names = "--region", paramLabel = "REGION", description = "The region of the store. Default: us-east-1")
+        private String region = "us-east-1";
+
+        @Option(
+                names = "--ca-file",
+                paramLabel = "FILE",
+                description = "A PEM file with the authority of the store's certificate.")
+        private String caFile = "";
+
+        @Option(
+                names = "--smb-user",
+                paramLabel = "USER",
+                split = ",",
+                description = "A user of this host who may use the share by SMB.")
+        private List<String> smbUsers = new ArrayList<>();
+
+        @Option(
+                names = "--nfs-client",
+                paramLabel = "NETWORK",
+                split = ",",
+                description = "An address or network that may use the share by NFS.")
+        private List<String> nfsClients = new ArrayList<>();
+
+        @Option(names = "--read-only", description = "Refuse all changes.")
+        private boolean readOnly;
+
+        @Option(names = "--replace", description = "Replace all settings of an existing share.")
+        private boolean replace;
+
+        @Override
+        int run(ShareHost host, Dialogue dialogue)
+                throws SetupException, StartException, ConfigException, IOException, InterruptedException {
+            host.add(
+                    name,
+                    new ShareConfig(
+                            endpoint,
+                            region,
+                            caFile.isEmpty()
+                                    ? ""
+                                    : Path.of(caFile).toAbsolutePath().toString(),
+                            bucket,
+                            prefix.replaceFirst("/$", ""),
+                            variable("COFFER_ACCESS_KEY"),
+                            variable("COFFER_SECRET_KEY"),
+                            readOnly,
+                            smbUsers,
+                            nfsClients,
+                            host.exportId(name, replace)));
+            if (!smbUsers.isEmpty()) {
+                dialogue.say("Give each new SMB user a password: smbpasswd -c " + STATE + "/smb.conf -a USER");
+            }
+            return ExitCode.OK;
+        }
+
+        private String variable(String variable) throws StartException {
+            String value = SecretVariable.value(parent.machine.environment(), variable);
+            if (value.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "give the share's key in " + variable + " or " + variable + SecretVariable.FILE);
+            }
+            return value;
+        }
+    }
+
+    @Command(
+            name = "remove",
+            description = "Remove a share, and restart the service. The bucket stays as it is.",
+            mixinStandardHelpOptions = true)
+    static final class Remove extends Reporting {
+        @Parameters(paramLabel = "NAME", description = "The name of the share.")
+        private String name = "";
+
+        @Override
+        int run(ShareHost host, Dialogue dialogue)
+                throws SetupException, ConfigException, IOException, InterruptedException {
+            host.remove(name);
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "check",
+            description = "List the shares, and check their keys, their users and the servers.",
+            mixinStandardHelpOptions = true)
+    static final class Check extends Reporting {
+        @Option(names = "--state", paramLabel = "DIRECTORY", description = STATE_HELP)
+        private Path state = Path.of(STATE);
+
+        @Override
+        int run(ShareHost host, Dialogue dialogue)
+                throws SetupException, ConfigException, IOException, InterruptedException {
+            return host.check(new StateDirectory(state.toAbsolutePath().normalize())) ? ExitCode.OK : ExitCode.SOFTWARE;
+        }
+    }
+
+    @Command(
+            name = "run",
+            description = "Serve all shares until told to stop. The service coffer-share runs this.",
+            mixinStandardHelpOptions = true)
+    static final class Run extends Step {
+        private static final int MAX_GRACE_SECONDS = 180;
+
+        @Option(names = "--state", paramLabel = "DIRECTORY", description = STATE_HELP)
+        private Path state = Path.of(STATE);
+
+        @Option(
+                names = "--nfs-grace",
+                paramLabel = "SECONDS",
+                description =
+                        "The longest wait after a restart for NFS clients to reclaim their open files. Default: 90")
+        private int graceSeconds = 90;
+
+        @Override
+        int run(ShareHost host, Dialogue dialogue)
+                throws SetupException, ConfigException, IOException, InterruptedException {
+            if (graceSeconds < 1 || graceSeconds > MAX_GRACE_SECONDS) {
+                throw new IllegalArgumentException("--nfs-grace must be between 1 and " + MAX_GRACE_SECONDS);
+            }
+            ProcessLog.takeOver();
+            StateDirectory directory = new StateDirectory(state.toAbsolutePath().normalize());
+            Map<String, ShareConfig> shares = host.requireShares();
+            AtomicBoolean stopping = new AtomicBoolean();
+            try (StopSignal signal = StopSignal.listen(() -> ExitCode.OK);
+                    ShareService service = new ShareService()) {
+                service.start(shares, directory, graceSeconds);
+                signal.ends(() -> {
+                    stopping.set(true);
+                    service.close();
+                });
+                String names = "shares " + String.join(", ", shares.keySet());
+                ServiceStatus.PROCESS.ready(names);
+                dialogue.say("ready: " + names);
+                String failure = service.awaitFailure();
+                if (stopping.get()) {
+                    // The end of this thread would kill the other server while it stores its files.
+                    signal.awaitEnd();
+                }
+                throw new SetupException(failure);
+            }
+        }
+    }
+}

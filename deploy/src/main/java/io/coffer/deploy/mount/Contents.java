@@ -1,0 +1,196 @@
+package io.coffer.deploy.mount;
+
+import io.coffer.gateway.api.files.FileException;
+import io.coffer.gateway.api.files.FileException.Reason;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens, reads, writes and stores files. A write changes the file's {@link Draft}, and a commit returns only when the bucket has that. A draft is
+ * dropped only if its file is deleted, or together with its node, which fails every later commit. Thread-safe; blocks.
+ */
+final class Contents {
+    private static final Logger LOG = LoggerFactory.getLogger(Contents.class);
+
+    /** An open file. */
+    record Handle(Node file, boolean writes) {}
+
+    private final Tree tree;
+    private final NodeTable table;
+    private final Path spool;
+    private final Blocks blocks = new Blocks();
+
+    Contents(Tree tree, NodeTable table, Path spool) {
+        this.tree = tree;
+        this.table = table;
+        this.spool = spool;
+    }
+
+    Handle open(Node file, boolean writes) throws IOException {
+        if (!tree.isCurrent(file)) {
+            throw Node.stale();
+        }
+        if (writes) {
+            file.requireWritable();
+        }
+        return hold(file, writes);
+    }
+
+    Handle hold(Node file, boolean writes) {
+        file.handles.incrementAndGet();
+        file.writers.addAndGet(writes ? 1 : 0);
+        return new Handle(file, writes);
+    }
+
+    /** Returns fewer bytes only at the end of the file. */
+    ByteBuffer read(Node file, long offset, int length) throws IOException {
+        if (file.draft == null && !file.gone) {
+            try {
+                return readStored(file, offset, length);
+            } catch (FileException e) {
+                // The mount itself may just have stored or renamed the file.
+                if (!isConflict(e)) {
+                    throw e;
+                }
+            }
+        }
+        try (Held _ = Held.node(file)) {
+            file.requireAlive();
+            Draft draft = file.draft;
+            if (draft == null) {
+                return readStored(file, offset, length);
+            }
+            ByteBuffer bytes = ByteBuffer.allocate(Math.clamp(draft.size() - offset, 0, length));
+            draft.read(offset, bytes);
+            return bytes.flip();
+        } catch (FileException e) {
+            if (!isConflict(e)) {
+                throw e;
+            }
+            tree.verify(file);
+            throw Node.stale();
+        }
+    }
+
+    private ByteBuffer readStored(Node file, long offset, int length) throws FileException {
+        Version version = file.version();
+        ByteBuffer bytes = ByteBuffer.allocate(Math.clamp(version.size() - offset, 0, length));
+        blocks.read(version, offset, bytes);
+        return bytes.flip();
+    }
+
+    private static boolean isConflict(FileException failure) {
+        return failure.reason() == Reason.CHANGED || failure.reason() == Reason.NOT_FOUND;
+    }
+
+    /** Windows announces the length of a copy, and ignores the result of a close. So the last missing write stores the file, and reports a failure. */
+    void write(Node file, long offset, ByteBuffer data) throws IOException {
+        try (Held _ = Held.node(file)) {
+            Draft draft = draft(file);
+            draft.write(offset, data);
+            file.attributes = file.attributes.withTimes(tree.now(), tree.now());
+            if (draft.hasBecomeComplete()) {
+                commit(file);
+            }
+        } catch (FileException e) {
+            throw isConflict(e) ? Node.stale() : e;
+        }
+    }
+
+    /** @param atOnce whether the new length must be in the bucket when this returns */
+    void truncate(Node file, long length, boolean atOnce) throws IOException {
+        try (Held _ = Held.node(file)) {
+            file.requireWritable();
+            boolean wasClean = file.draft == null;
+            Attributes before = file.attributes;
+            if (wasClean && length == before.size()) {
+                return;
+            }
+            Draft draft = draft(file);
+            try {
+                draft.truncate(length);
+                file.attributes = before.withTimes(tree.now(), tree.now());
+                if (atOnce) {
+                    commit(file);
+                }
+            } finally {
+                // A truncation that has failed must not take effect with a later commit.
+                if (wasClean && file.draft != null && (atOnce || draft.size() != length)) {
+                    file.attributes = before;
+                    file.draft = null;
+                    draft.close();
+                }
+            }
+        }
+    }
+
+    void setModified(Node node, Instant time) throws IOException {
+        node.requireWritable();
+        tree.touch(node, time);
+    }
+
+    /** The draft of a locked file. */
+    Draft draft(Node file) throws IOException {
+        file.requireWritable();
+        Draft draft = file.draft;
+        if (draft == null) {
+            draft = new Draft(file, table, blocks, spool);
+            file.draft = draft;
+        }
+        return draft;
+    }
+
+    /** When this returns, the bucket has every write that was acknowledged before, unless a client has deleted the file. */
+    void commit(Node file) throws IOException {
+        try (Held _ = Held.node(file)) {
+            if (file.lost) {
+                throw Node.stale();
+            }
+            Draft draft = file.draft;
+            if (draft != null) {
+                file.attributes = file.attributes.withContent(store(file, draft), draft.size());
+                file.draft = null;
+                draft.close();
+                tree.publish(file);
+            }
+        }
+    }
+
+    private String store(Node file, Draft draft) throws IOException {
+        try {
+            return draft.store();
+        } catch (FileException e) {
+            LOG.warn("share {}: '{}' cannot be stored: {}", file.export.name(), file.path(), e.getMessage());
+            if (!isConflict(e)) {
+                throw e;
+            }
+            lose(file);
+            throw Node.stale();
+        }
+    }
+
+    /** The kernel has asked for a commit before, so changes that outlast their last writer could not be stored. */
+    void release(Handle handle) throws IOException {
+        Node file = handle.file();
+        file.handles.decrementAndGet();
+        if (handle.writes() && file.writers.decrementAndGet() == 0) {
+            try (Held _ = Held.node(file)) {
+                if (file.writers.get() == 0 && file.draft != null) {
+                    lose(file);
+                }
+            }
+        }
+    }
+
+    private void lose(Node file) throws IOException {
+        LOG.error(
+                "share {}: the changes of '{}' could not be stored, and are dropped", file.export.name(), file.path());
+        file.lost = true;
+        tree.retire(file, null);
+        tree.forgetListing(file.place.parent());
+    }
+}

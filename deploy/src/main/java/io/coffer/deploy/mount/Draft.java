@@ -1,0 +1,227 @@
+package io.coffer.deploy.mount;
+
+import static io.coffer.gateway.api.files.FileException.translate;
+
+import io.coffer.gateway.api.files.FileException;
+import io.coffer.gateway.api.files.FileException.Reason;
+import io.coffer.gateway.feature.website.ContentTypes;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+
+/**
+ * The changes of a file since it was last stored. Each byte of the file is in the spool if it was written, in the base if it is among the kept ones,
+ * and otherwise zero. A draft that keeps bytes of its base can replace only that base. Its caller holds the lock of the file.
+ */
+final class Draft implements AutoCloseable {
+    private static final int COPY_BYTES = 1 << 20;
+
+    private final Node file;
+    private final NodeTable table;
+    private final Blocks blocks;
+    private final Spool spool;
+    private final Ranges written = new Ranges();
+
+    /** A part that is written again after it was sent waits for the commit, so that many small changes do not send it many times. */
+    private final BitSet sentEarly = new BitSet();
+
+    /** How many leading bytes of the base no truncation has removed. */
+    private long kept;
+
+    private volatile long size;
+
+    /** The length that an empty file was given before its bytes came; 0 if there is none. */
+    private long announced;
+
+    private @Nullable PartUpload upload;
+
+    Draft(Node file, NodeTable table, Blocks blocks, Path directory) throws IOException {
+        this.file = file;
+        this.table = table;
+        this.blocks = blocks;
+        this.spool = new Spool(directory);
+        this.kept = file.attributes.size();
+        this.size = kept;
+    }
+
+    /** Needs no lock. */
+    long size() {
+        return size;
+    }
+
+    /** Whether the file has got all the bytes that its writer has announced. It says so only once. */
+    boolean hasBecomeComplete() {
+        boolean complete = announced > 0 && announced == size && written.covers(0, size);
+        announced = complete ? 0 : announced;
+        return complete;
+    }
+
+    /** Fills the buffer, which must end within the file. */
+    void read(long offset, ByteBuffer into) throws IOException {
+        int origin = into.position();
+        long end = offset + into.remaining();
+        spool.read(offset, into);
+        for (Ranges.Range gap : written.gaps(offset, Math.min(end, kept))) {
+            blocks.read(file.version(), gap.start(), into.slice(origin + (int) (gap.start() - offset), (int)
+                    (gap.end() - gap.start())));
+        }
+    }
+
+    void write(long offset, ByteBuffer data) throws IOException {
+        long end = offset + data.remaining();
+        requirePossible(offset, end);
+        int first = Parts.at(offset);
+        int last = Parts.at(end - 1);
+        if (upload != null) {
+            upload.reportFailure();
+            upload.forget(first, last);
+        }
+        spool.write(offset, data);
+        written.add(offset, end);
+        size = Math.max(size, end);
+        for (int part = first; part <= last; part++) {
+            if (!sentEarly.get(part) && written.covers(Parts.start(part), Parts.start(part + 1))) {
+                sentEarly.set(part);
+                upload().send(part, spool, Parts.start(part + 1));
+            }
+        }
+    }
+
+    void truncate(long length) throws IOException {
+        requirePossible(length, length);
+        if (upload != null) {
+            upload.forget(Parts.at(length), Integer.MAX_VALUE);
+        }
+        spool.truncate(length);
+        written.truncate(length);
+        sentEarly.clear(Parts.at(length), Integer.MAX_VALUE);
+        announced = size == 0 || announced > 0 ? length : 0;
+        kept = Math.min(kept, length);
+        size = length;
+    }
+
+    private static void requirePossible(long start, long end) throws FileException {
+        if (start > Parts.MAX_FILE_BYTES || end > Parts.MAX_FILE_BYTES) {
+            throw new FileException(Reason.TOO_LARGE, "The file is too large.");
+        }
+    }
+
+    /** Replaces the object atomically, and returns its ETag. After a failure the draft is intact, and can be stored again. */
+    String store() throws IOException {
+        requirePossible(0, size);
+        Version base = file.version();
+        String replaced = kept > 0 ? base.etag() : null;
+        if (upload == null && isShortAppend(base)) {
+            try {
+                return put(base, kept, replaced);
+            } catch (FileException e) {
+                // An object takes only so many appends, and a profile may forbid them.
+                if (e.reason() == Reason.CHANGED) {
+                    throw e;
+                }
+            }
+        }
+        try {
+            if (size == 0 || upload == null && size <= Parts.FIRST_BYTES) {
+                fill(base, 0, size);
+                return put(base, 0, replaced);
+            }
+            String etag = sendParts(base).complete(replaced);
+            upload = null;
+            return etag;
+        } finally {
+            abortUpload();
+        }
+    }
+
+    /** An append that leaves its part rewrites that part instead, so an object never collects more than one part of small pieces. */
+    private boolean isShortAppend(Version base) {
+        return kept > 0
+                && kept == base.size()
+                && size > kept
+                && !written.overlaps(0, kept)
+                && Parts.at(kept) == Parts.at(size);
+    }
+
+    private String put(Version base, long start, @Nullable String replaced) throws FileException {
+        PutObjectRequest.Builder request = PutObjectRequest.builder()
+                .bucket(base.folders().bucket())
+                .key(base.key())
+                .ifMatch(replaced)
+                .overrideConfiguration(Calls.timeFor(size - start));
+        if (start > 0) {
+            request.writeOffsetBytes(start);
+        } else {
+            request.contentType(ContentTypes.of(base.key()));
+        }
+        return translate(() -> base.folders().s3().putObject(request.build(), spool.body(start, size)))
+                .eTag();
+    }
+
+    /** A run of unchanged parts takes one call, so the work grows with the changes and not with the file. */
+    private PartUpload sendParts(Version base) throws IOException {
+        PartUpload parts = upload();
+        parts.settle();
+        int count = Parts.at(size - 1) + 1;
+        int part = 0;
+        while (part < count) {
+            int next = part + 1;
+            if (isUnchanged(part)) {
+                while (next < count && isUnchanged(next) && end(next) - Parts.start(part) <= Parts.MAX_BYTES) {
+                    next++;
+                }
+                parts.copy(part, base.etag(), end(next - 1));
+            } else if (!parts.has(part)) {
+                fill(base, Parts.start(part), end(part));
+                parts.send(part, spool, end(part));
+            }
+            part = next;
+        }
+        return parts;
+    }
+
+    private long end(int part) {
+        return Math.min(size, Parts.start(part + 1));
+    }
+
+    private boolean isUnchanged(int part) {
+        return end(part) <= kept && !written.overlaps(Parts.start(part), end(part));
+    }
+
+    /** Fetches the bytes of a range that only the base has. */
+    private void fill(Version base, long start, long end) throws IOException {
+        for (Ranges.Range gap : written.gaps(start, Math.min(end, kept))) {
+            for (long at = gap.start(); at < gap.end(); at += COPY_BYTES) {
+                ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(COPY_BYTES, gap.end() - at));
+                blocks.read(base, at, bytes);
+                spool.write(at, bytes.flip());
+            }
+            written.add(gap.start(), gap.end());
+        }
+    }
+
+    /** An upload is bound to its key, so it begins again after a folder above the file was renamed. */
+    private PartUpload upload() throws IOException {
+        if (upload == null || !upload.key().equals(file.path())) {
+            abortUpload();
+            upload = PartUpload.begin(file.export, table, file.path());
+        }
+        return upload;
+    }
+
+    private void abortUpload() {
+        if (upload != null) {
+            upload.abort();
+            upload = null;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        abortUpload();
+        spool.close();
+    }
+}

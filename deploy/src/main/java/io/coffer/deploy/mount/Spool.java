@@ -1,0 +1,90 @@
+package io.coffer.deploy.mount;
+
+import io.coffer.gateway.api.files.FileException;
+import io.coffer.gateway.api.files.FileException.Reason;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.UUID;
+import software.amazon.awssdk.core.sync.RequestBody;
+
+/** A sparse local file without a name, which therefore ends with the process. Everything that was not written reads as zeros. Thread-safe. */
+final class Spool implements AutoCloseable {
+    private final FileChannel channel;
+
+    Spool(Path directory) throws IOException {
+        channel = FileChannel.open(
+                directory.resolve(UUID.randomUUID().toString()),
+                StandardOpenOption.CREATE_NEW,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
+    }
+
+    void write(long offset, ByteBuffer data) throws FileException {
+        try {
+            for (long at = offset; data.hasRemaining(); ) {
+                at += channel.write(data, at);
+            }
+        } catch (IOException e) {
+            throw new FileException(
+                    Reason.NO_SPACE, "The disk of the file gateway cannot be written: " + e.getMessage());
+        }
+    }
+
+    void read(long offset, ByteBuffer into) throws IOException {
+        for (long at = offset; into.hasRemaining(); ) {
+            int count = channel.read(into, at);
+            if (count < 0) {
+                into.put(new byte[into.remaining()]);
+            }
+            at += count;
+        }
+    }
+
+    void truncate(long size) throws IOException {
+        channel.truncate(size);
+    }
+
+    /** A range as the body of a request, which the SDK may read several times. */
+    RequestBody body(long start, long end) {
+        return RequestBody.fromContentProvider(
+                () -> new BufferedInputStream(new Slice(start, end), 1 << 16), end - start, "application/octet-stream");
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+
+    private final class Slice extends InputStream {
+        private final long end;
+        private long at;
+
+        Slice(long start, long end) {
+            this.at = start;
+            this.end = end;
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            if (at == end) {
+                return -1;
+            }
+            int count = (int) Math.min(length, end - at);
+            Spool.this.read(at, ByteBuffer.wrap(into, offset, count));
+            at += count;
+            return count;
+        }
+    }
+}

@@ -1,0 +1,330 @@
+package io.coffer.deploy.mount;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.coffer.common.time.Ticker;
+import io.coffer.gateway.api.files.FileEntry;
+import io.coffer.gateway.api.files.FileException;
+import io.coffer.gateway.api.files.FileException.Reason;
+import io.coffer.gateway.core.header.Keys;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the files and folders of the shares their nodes, and keeps those in step with the buckets. A listing is only a hint: a node is given up only
+ * after the bucket was asked under the node's lock, which no change of the mount itself can overtake. Thread-safe; blocks.
+ */
+final class Tree {
+    /** The id of the folder that contains the shares. */
+    static final long ROOT = 1;
+
+    /** How long an answer of the store is used. */
+    static final Duration CACHE_LIFE = Duration.ofSeconds(2);
+
+    private final NodeTable table;
+    private final Ticker ticker;
+    private final InstantSource clock;
+
+    /** Ganesha does not check that a handle belongs to the export that it names, so ids must not be guessable. */
+    private final SecureRandom random = new SecureRandom();
+
+    private final Map<String, Node> tops = new TreeMap<>();
+
+    /** A node that is in use stays the only one of its id. The others are dropped when memory is short. */
+    private final Cache<Long, Node> nodes = Caffeine.newBuilder().softValues().build();
+
+    /** The new files that are not in their buckets yet. */
+    private final Set<Node> unstored = ConcurrentHashMap.newKeySet();
+
+    Tree(List<Export> exports, NodeTable table, Ticker ticker, InstantSource clock) throws IOException {
+        this.table = table;
+        this.ticker = ticker;
+        this.clock = clock;
+        for (Export export : exports) {
+            long id = table.child(ROOT, export.name());
+            Attributes kept = table.get(id)
+                    .map(NodeTable.Row::attributes)
+                    .filter(attributes -> attributes.etag().equals(export.identity()))
+                    .orElse(null);
+            Node top = new Node(
+                    kept == null ? newId() : id,
+                    export,
+                    new Node.Place(null, export.name()),
+                    kept == null ? new Attributes(true, export.identity(), 0, now(), now()) : kept);
+            table.link(top.id, top.row());
+            tops.put(export.name(), top);
+            nodes.put(top.id, top);
+        }
+        table.sync();
+    }
+
+    Instant now() {
+        return clock.instant();
+    }
+
+    Map<String, Node> tops() {
+        return Collections.unmodifiableMap(tops);
+    }
+
+    Node node(long id) throws IOException {
+        return load(id).orElseThrow(Node::stale);
+    }
+
+    private Optional<Node> load(long id) throws IOException {
+        Node cached = nodes.getIfPresent(id);
+        if (cached != null) {
+            return Optional.of(cached);
+        }
+        NodeTable.Row row = table.get(id).orElse(null);
+        Node parent = row == null ? null : load(row.parent()).orElse(null);
+        if (row == null || parent == null) {
+            return Optional.empty();
+        }
+        Node loaded = new Node(id, parent.export, new Node.Place(parent, row.name()), row.attributes());
+        return Optional.of(Objects.requireNonNullElse(nodes.asMap().putIfAbsent(id, loaded), loaded));
+    }
+
+    /** The node that a name has, whatever the bucket says. */
+    @Nullable
+    Node known(Node folder, String name) throws IOException {
+        long id = table.child(folder.id, name);
+        return id == 0 ? null : load(id).filter(node -> !node.gone).orElse(null);
+    }
+
+    Node lookUp(Node folder, String name) throws IOException {
+        try (Held _ = Held.paths(folder)) {
+            String path = pathOf(folder, name);
+            Node known = known(folder, name);
+            if (known != null && isCurrent(known)) {
+                return known;
+            }
+            Listing listing = fresh(folder);
+            FileEntry entry = listing != null
+                    ? listing.get(name)
+                    : folder.export.folders().find(path).orElse(null);
+            if (entry == null) {
+                throw new FileException(Reason.NOT_FOUND, "There is no such file or folder.");
+            }
+            Node adopted = adopt(folder, entry);
+            if (listing == null && adopted.matches(entry)) {
+                confirm(adopted);
+            }
+            return adopted;
+        }
+    }
+
+    String pathOf(Node folder, String name) throws FileException {
+        folder.requireAlive();
+        String path = folder.pathOf(name);
+        if (!Listing.isPossible(name) || path.getBytes(StandardCharsets.UTF_8).length >= Keys.MAX_BYTES) {
+            throw new FileException(Reason.INVALID_NAME, "The name or the path is too long.");
+        }
+        return path;
+    }
+
+    /**
+     * The attributes that clients see. Like a deleted file, a node that is gone keeps them while it is open. A bucket does not tell whether a folder
+     * has changed, so a folder claims a change as often as its listing expires.
+     */
+    Attributes attributes(Node node) throws IOException {
+        if (node.isFolder()) {
+            node.requireAlive();
+            Attributes own = node.attributes;
+            long millis = clock.millis();
+            Instant tick = Instant.ofEpochMilli(millis - millis % CACHE_LIFE.toMillis());
+            return tick.isAfter(own.changed()) ? own.withTimes(own.modified(), tick) : own;
+        }
+        if (!isCurrent(node) && node.handles.get() == 0) {
+            throw Node.stale();
+        }
+        Draft draft = node.draft;
+        Attributes own = node.attributes;
+        return draft == null ? own : own.withContent(own.etag(), draft.size());
+    }
+
+    /** Whether the bucket has this node, or had it a moment ago. A file with changes hides what happens to its object. */
+    boolean isCurrent(Node node) throws IOException {
+        Node.Place place = node.place;
+        Long confirmed = node.confirmedNanos;
+        if (node.gone || place.parent() == null) {
+            return !node.gone;
+        }
+        if (node.draft != null || confirmed != null && ticker.nanos() - confirmed < CACHE_LIFE.toNanos()) {
+            return true;
+        }
+        Listing listing = fresh(place.parent());
+        return listing != null && node.matches(listing.get(place.name())) || verify(node);
+    }
+
+    /** Asks the bucket, and gives up a node that it no longer has. A folder stays, because it returns with the next file in it. */
+    boolean verify(Node node) throws IOException {
+        try (Held _ = node.isFolder() ? Held.paths(node) : Held.node(node)) {
+            if (node.gone || node.draft != null) {
+                return !node.gone;
+            }
+            FileEntry entry = node.export.folders().find(node.path()).orElse(null);
+            if (node.matches(entry)) {
+                list(node.place, entry);
+                confirm(node);
+                return true;
+            }
+            if (entry == null && node.isFolder()) {
+                list(node.place, null);
+            } else {
+                retire(node, entry);
+            }
+            return false;
+        }
+    }
+
+    void confirm(Node node) {
+        node.confirmedNanos = ticker.nanos();
+    }
+
+    Listing listing(Node folder) throws IOException {
+        try (Held _ = Held.node(folder)) {
+            folder.requireAlive();
+            Listing listing = fresh(folder);
+            if (listing == null) {
+                listing = new Listing(folder.export.folders(), folder.path(), ticker);
+                unstoredIn(folder).map(Node::entry).forEach(listing::put);
+                folder.listing = listing;
+            }
+            return listing;
+        }
+    }
+
+    Stream<Node> unstoredIn(Node folder) {
+        return unstored.stream().filter(file -> file.parentId() == folder.id);
+    }
+
+    private @Nullable Listing fresh(Node folder) {
+        Listing listing = folder.listing;
+        return listing != null && listing.isFresh(ticker) ? listing : null;
+    }
+
+    /** The node of an entry, which is new unless the name has one. */
+    Node adopt(Node folder, FileEntry entry) throws IOException {
+        try (Held _ = Held.of(folder.lock)) {
+            Node known = known(folder, entry.name());
+            if (known != null) {
+                return known;
+            }
+            Node node =
+                    new Node(newId(), folder.export, new Node.Place(folder, entry.name()), Attributes.of(entry, now()));
+            nodes.put(node.id, node);
+            table.link(node.id, node.row());
+            return node;
+        }
+    }
+
+    /** Records a change that the mount has made to a node that it has locked. */
+    void publish(Node node) throws IOException {
+        if (node.isStored()) {
+            unstored.remove(node);
+        } else {
+            unstored.add(node);
+        }
+        list(node.place, node.entry());
+        confirm(node);
+        save(node);
+        if (node.isStored()) {
+            table.sync();
+        }
+    }
+
+    void save(Node node) throws IOException {
+        table.update(node.id, node.row());
+    }
+
+    /** Sets the times of a node. */
+    void touch(Node node, Instant modified) throws IOException {
+        try (Held _ = Held.node(node)) {
+            if (!node.gone) {
+                node.attributes = node.attributes.withTimes(modified, now());
+                save(node);
+            }
+        }
+    }
+
+    /** Gives a locked node another name, after its objects were renamed. */
+    void move(Node node, Node folder, String name) throws IOException {
+        Node.Place from = node.place;
+        list(from, null);
+        try (Held _ = Held.of(folder.lock)) {
+            node.place = new Node.Place(folder, name);
+            table.link(node.id, node.row());
+        }
+        release(node, from);
+        publish(node);
+    }
+
+    /**
+     * Ends a locked node, and drops its changes.
+     *
+     * @param successor what has its name in the bucket now
+     */
+    void retire(Node node, @Nullable FileEntry successor) throws IOException {
+        Draft draft = node.draft;
+        unstored.remove(node);
+        list(node.place, successor);
+        node.gone = true;
+        node.draft = null;
+        if (draft != null) {
+            draft.close();
+        }
+        table.remove(node.id);
+        release(node, node.place);
+    }
+
+    /** Lets the next request ask the store for a folder's entries. */
+    void forgetListing(@Nullable Node folder) {
+        if (folder != null) {
+            try (Held _ = Held.of(folder.lock)) {
+                folder.listing = null;
+            }
+        }
+    }
+
+    private void release(Node node, Node.Place place) throws IOException {
+        Node folder = place.parent();
+        if (folder != null) {
+            try (Held _ = Held.of(folder.lock)) {
+                table.unlink(node.id, folder.id, place.name());
+            }
+        }
+    }
+
+    /** Waits for a listing that is being fetched, which may have missed the change. */
+    private void list(Node.Place place, @Nullable FileEntry entry) {
+        Node folder = place.parent();
+        if (folder != null) {
+            try (Held _ = Held.of(folder.lock)) {
+                Listing listing = folder.listing;
+                if (listing != null && entry != null) {
+                    listing.put(entry);
+                } else if (listing != null) {
+                    listing.remove(place.name());
+                }
+            }
+        }
+    }
+
+    private long newId() {
+        return random.nextLong(ROOT + 1, Long.MAX_VALUE);
+    }
+}

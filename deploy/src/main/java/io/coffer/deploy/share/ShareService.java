@@ -1,0 +1,110 @@
+package io.coffer.deploy.share;
+
+import io.coffer.common.time.Ticker;
+import io.coffer.deploy.mount.Export;
+import io.coffer.deploy.mount.Mount;
+import java.io.File;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Runs the mount, Samba and Ganesha as a unit, which ends with any of them. Ganesha must not outlive the mount: only its restart tells NFS clients to
+ * send the writes again that they have not committed.
+ */
+public final class ShareService implements AutoCloseable {
+    private static final Duration START_TIME = Duration.ofMinutes(1);
+    private static final Duration START_POLL = Duration.ofMillis(100);
+
+    /** The servers close their files when they stop, which stores them. */
+    private static final Duration STOP_TIME = Duration.ofSeconds(50);
+
+    private final List<Process> servers = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<String> failure = new CompletableFuture<>();
+
+    /**
+     * Returns when the servers take connections. They are killed when the calling thread ends.
+     *
+     * @param graceSeconds how long NFS clients get to reclaim their open files and locks after a restart
+     */
+    public void start(Map<String, ShareConfig> shares, StateDirectory state, int graceSeconds)
+            throws IOException, InterruptedException {
+        List<Daemon> daemons = Daemon.neededBy(shares.values());
+        for (Daemon daemon : daemons) {
+            requireFreePort(daemon);
+        }
+        state.create();
+        List<Export> exports = new ArrayList<>();
+        for (Map.Entry<String, ShareConfig> share : shares.entrySet()) {
+            exports.add(share.getValue().export(share.getKey()));
+        }
+        new Mount(exports, state.handles(), state.spool()).attach(state.mount()).thenAccept(failure::complete);
+        for (Daemon daemon : daemons) {
+            Files.writeString(daemon.configurationFile(state), daemon.configuration(shares, state, graceSeconds));
+            servers.add(launch(daemon, state));
+        }
+        for (int i = 0; i < daemons.size(); i++) {
+            awaitPort(daemons.get(i), servers.get(i));
+        }
+    }
+
+    private static void requireFreePort(Daemon daemon) throws IOException {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(new InetSocketAddress(daemon.port()));
+        } catch (IOException e) {
+            throw new IOException(
+                    "port %d cannot be opened (%s): run this command as root, and stop and disable the host's own service of %s"
+                            .formatted(daemon.port(), e.getMessage(), daemon.program),
+                    e);
+        }
+    }
+
+    private Process launch(Daemon daemon, StateDirectory state) throws IOException {
+        List<String> command = new ArrayList<>(List.of("setpriv", "--pdeathsig", "KILL"));
+        command.addAll(daemon.command(state));
+        ProcessBuilder builder = new ProcessBuilder(command).inheritIO().redirectInput(new File("/dev/null"));
+        builder.environment().keySet().retainAll(Set.of("PATH", "TZ"));
+        Process process = builder.start();
+        process.onExit()
+                .thenRun(() -> failure.complete(daemon.program + " has ended with code " + process.exitValue()));
+        return process;
+    }
+
+    private static void awaitPort(Daemon daemon, Process process) throws IOException, InterruptedException {
+        long start = Ticker.SYSTEM.nanos();
+        while (!daemon.problems().isEmpty()) {
+            if (process.waitFor(START_POLL) || Ticker.SYSTEM.nanos() - start > START_TIME.toNanos()) {
+                throw new IOException(
+                        daemon.program + " has not started. Its messages are above; it needs " + daemon.packages);
+            }
+        }
+    }
+
+    /** Waits until a part of the service ends, and returns the reason. */
+    public String awaitFailure() {
+        return failure.join();
+    }
+
+    /** Stops the servers. The mount ends with the process. */
+    @Override
+    public void close() {
+        List<ProcessHandle> all = servers.stream()
+                .flatMap(server -> Stream.concat(Stream.of(server.toHandle()), server.descendants()))
+                .toList();
+        all.forEach(ProcessHandle::destroy);
+        CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
+                .completeOnTimeout(null, STOP_TIME.toSeconds(), TimeUnit.SECONDS)
+                .join();
+        all.forEach(ProcessHandle::destroyForcibly);
+    }
+}

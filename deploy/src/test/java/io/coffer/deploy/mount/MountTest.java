@@ -1,0 +1,407 @@
+package io.coffer.deploy.mount;
+
+import static io.coffer.deploy.mount.MountFixture.noise;
+import static io.coffer.deploy.mount.MountFixture.refused;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.coffer.common.io.MemoryTempDirFactory;
+import io.coffer.common.suite.Suite;
+import io.coffer.deploy.single.CofferServer;
+import io.coffer.gateway.api.files.FileEntry;
+import io.coffer.gateway.api.files.FileException.Reason;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.UploadPartRequest;
+
+final class MountTest {
+    private static final int PART = (int) Parts.FIRST_BYTES;
+    private static final int MIB = 1 << 20;
+    private static final Duration EXPIRY = Duration.ofMillis(2100);
+
+    @TempDir(factory = MemoryTempDirFactory.class)
+    private static Path storeDirectory;
+
+    private static CofferServer store;
+
+    @AutoClose
+    private MountFixture m;
+
+    @BeforeAll
+    static void startStore() throws Exception {
+        store = MountFixture.startStore(storeDirectory);
+    }
+
+    @AfterAll
+    static void stopStore() {
+        store.close();
+    }
+
+    @BeforeEach
+    void mount(@TempDir(factory = MemoryTempDirFactory.class) Path directory) throws IOException {
+        m = new MountFixture(store, directory);
+    }
+
+    private Node create(Node folder, String name) throws IOException {
+        return m.names.create(folder, name, false).file();
+    }
+
+    private void write(Node file, byte[] bytes, int start, int end) throws IOException {
+        m.contents.write(file, start, ByteBuffer.wrap(bytes, start, end - start));
+    }
+
+    private void assertStored(String path, byte[] bytes) {
+        assertThat(Arrays.mismatch(m.bytes(path), bytes))
+                .as("the first wrong byte")
+                .isEqualTo(-1);
+    }
+
+    @Test
+    void aNewFileShowsInTheShareAtOnceAndInTheBucketWithItsCommit() throws IOException {
+        Node file = create(m.top, "new.txt");
+        m.write(file, 6, "world");
+        m.write(file, 0, "hello");
+        m.pass(EXPIRY);
+
+        assertThat(m.list(m.top)).containsExactly("new.txt");
+        assertThat(m.read(m.find("new.txt"))).isEqualTo("hello\0world");
+        assertThat(m.keys()).isEmpty();
+
+        m.contents.commit(file);
+        assertThat(m.get("new.txt")).isEqualTo("hello\0world");
+        assertThat(m.s3.headObject(head -> head.bucket(m.bucket).key("top/new.txt"))
+                        .contentType())
+                .isEqualTo("text/plain");
+    }
+
+    @Test
+    void forNfsACreationAndATruncationAreStoredAtOnceOrHaveNoEffect() throws IOException {
+        m.put("old", "content");
+        m.names.create(m.top, "empty", true);
+        m.contents.truncate(m.find("old"), 4, true);
+        assertThat(m.get("empty")).isEmpty();
+        assertThat(m.get("old")).isEqualTo("cont");
+
+        m.failing = PutObjectRequest.class::isInstance;
+        refused(Reason.FAILED, () -> m.contents.truncate(m.find("old"), 0, true));
+        assertThat(m.read(m.find("old"))).isEqualTo("cont");
+    }
+
+    @Test
+    void partsAreSentAsTheyFillInAnyOrderAndAgainIfTheyChange() throws IOException {
+        byte[] bytes = noise(2 * PART + 100);
+        Node file = create(m.top, "large");
+        for (int end = bytes.length; end > 0; end -= MIB) {
+            write(file, bytes, Math.max(0, end - MIB), end);
+        }
+        await().until(() -> Collections.frequency(m.callNames(), "UploadPart") == 2);
+        for (int i = 0; i < 3; i++) {
+            bytes[i]++;
+            write(file, bytes, i, i + 1);
+        }
+
+        m.contents.commit(file);
+
+        assertThat(m.calls)
+                .filteredOn(UploadPartRequest.class::isInstance)
+                .extracting("partNumber")
+                .containsExactlyInAnyOrder(1, 2, 1, 3);
+        assertStored("large", bytes);
+    }
+
+    @Test
+    void theCommitOfAGrowingFileMovesOnlyItsEnd() throws IOException {
+        byte[] bytes = noise(3 * PART + 10);
+        m.put("log", Arrays.copyOf(bytes, 3 * PART - 20));
+        Node file = m.find("log");
+
+        m.calls.clear();
+        write(file, bytes, 3 * PART - 20, 3 * PART - 10);
+        m.contents.commit(file);
+        assertThat(m.calls).singleElement().extracting("writeOffsetBytes").isEqualTo(3L * PART - 20);
+
+        m.calls.clear();
+        write(file, bytes, 3 * PART - 10, bytes.length);
+        m.contents.commit(file);
+        assertThat(m.callNames())
+                .containsOnlyOnce("UploadPartCopy")
+                .filteredOn("GetObject"::equals)
+                .hasSize(4);
+        assertThat(m.calls)
+                .filteredOn(UploadPartRequest.class::isInstance)
+                .extracting("partNumber")
+                .containsExactlyInAnyOrder(3, 4);
+        assertStored("log", bytes);
+    }
+
+    @Test
+    void aRefusedAppendBecomesAnUpload() throws IOException {
+        m.put("log", "one");
+        m.failing = call -> call instanceof PutObjectRequest put && put.writeOffsetBytes() != null;
+        m.write(m.find("log"), 3, " two");
+        m.contents.commit(m.find("log"));
+        assertThat(m.get("log")).isEqualTo("one two");
+    }
+
+    @Test
+    @Tag(Suite.FEATURES)
+    @Tag(Suite.QUICK)
+    void randomChangesGiveTheBytesOfALocalFile() throws IOException {
+        Random random = new Random(40);
+        byte[] model = noise(PART + MIB);
+        m.put("file", model);
+        Node file = m.find("file");
+        for (int step = 1; step <= Suite.share(60); step++) {
+            int at = Math.max(0, random.nextInt(3) * PART + random.nextInt(-3000, 3000));
+            if (random.nextInt(5) == 0) {
+                model = Arrays.copyOf(model, at);
+                m.contents.truncate(file, at, false);
+            } else {
+                byte[] data = noise(random.nextInt(12) == 0 ? PART + 6000 : random.nextInt(1, 2000));
+                model = Arrays.copyOf(model, Math.max(model.length, at + data.length));
+                System.arraycopy(data, 0, model, at, data.length);
+                m.contents.write(file, at, ByteBuffer.wrap(data));
+            }
+            int from = Math.min(model.length, Math.max(0, random.nextInt(3) * PART - 4000));
+            assertThat(m.contents.read(file, from, 8000))
+                    .as("step %d", step)
+                    .isEqualTo(ByteBuffer.wrap(model, from, Math.min(8000, model.length - from)));
+            if (step % 6 == 0) {
+                m.contents.commit(file);
+                assertStored("file", model);
+            }
+        }
+        assertThat(m.openUploads()).isZero();
+    }
+
+    @Test
+    void aFailedCommitCanBeRepeatedAndDroppedChangesFailEveryLaterOne() throws IOException {
+        m.put("file", "old");
+        Contents.Handle handle = m.contents.open(m.find("file"), true);
+        Node file = handle.file();
+        m.write(file, 0, "one");
+        m.failing = _ -> true;
+        refused(Reason.FAILED, () -> m.contents.commit(file));
+        m.failing = _ -> false;
+        m.contents.commit(file);
+
+        m.write(file, 0, "two");
+        m.contents.release(handle);
+
+        refused(Reason.CHANGED, () -> m.contents.commit(file));
+        refused(Reason.CHANGED, () -> m.contents.open(file, true));
+        assertThat(m.read(m.find("file"))).isEqualTo("one");
+    }
+
+    @Test
+    void aFailedPartFailsALaterWriteAndIsSentAgainByTheCommit() throws IOException {
+        byte[] bytes = noise(PART + 1);
+        Node file = create(m.top, "large");
+        m.failing = UploadPartRequest.class::isInstance;
+        write(file, bytes, 0, PART);
+        await().untilAsserted(() -> refused(Reason.FAILED, () -> write(file, bytes, PART, PART + 1)));
+
+        m.failing = _ -> false;
+        write(file, bytes, PART, PART + 1);
+        m.contents.commit(file);
+        assertStored("large", bytes);
+    }
+
+    @Test
+    void theLastWriteOfAnAnnouncedLengthReportsTheUpload() throws IOException {
+        Node file = create(m.top, "copy");
+        m.contents.truncate(file, 4, false);
+        m.failing = _ -> true;
+        m.write(file, 2, "cd");
+        refused(Reason.FAILED, () -> m.write(file, 0, "ab"));
+    }
+
+    @Test
+    void aChangeThroughS3ShowsWhenTheCacheExpires() throws IOException {
+        m.put("replaced", "old");
+        m.put("deleted", "old");
+        m.list(m.top);
+        Node old = m.find("replaced");
+        Instant changed = m.tree.attributes(m.top).changed();
+        m.put("replaced", "newer");
+        m.put("added", "");
+        m.s3.deleteObject(delete -> delete.bucket(m.bucket).key("top/deleted"));
+        m.calls.clear();
+        refused(Reason.NOT_FOUND, () -> m.find("added"));
+        assertThat(m.calls).isEmpty();
+
+        m.pass(EXPIRY);
+
+        assertThat(m.tree.attributes(m.top).changed()).isAfter(changed);
+        assertThat(m.list(m.top)).containsExactly("added", "replaced");
+        assertThat(m.read(m.find("replaced"))).isEqualTo("newer");
+        refused(Reason.CHANGED, () -> m.tree.attributes(old));
+    }
+
+    @Test
+    void aReaderNeverGetsBytesOfASecondVersion() throws IOException {
+        m.put("file", noise(3 * MIB));
+        Node file = m.find("file");
+        m.contents.read(file, 0, 10);
+        m.put("file", new byte[3 * MIB]);
+
+        refused(Reason.CHANGED, () -> m.contents.read(file, 3 * MIB - 10, 10));
+        assertThat(m.contents.read(m.find("file"), 0, 10)).isEqualTo(ByteBuffer.allocate(10));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 5", "10, 10", "9000000, 8999999"})
+    void aWriterNeverChangesASecondVersion(int size, int offset) throws IOException {
+        m.put("file", noise(size));
+        Node file = m.find("file");
+        m.read(file);
+        m.write(file, offset, "x");
+        m.put("file", new byte[size]);
+
+        refused(Reason.CHANGED, () -> m.contents.commit(file));
+
+        assertStored("file", new byte[size]);
+        assertThat(m.openUploads()).isZero();
+    }
+
+    @Test
+    void aFileThatIsWrittenFromScratchReplacesAnyVersion() throws IOException {
+        m.put("file", "first");
+        Node file = m.find("file");
+        m.contents.truncate(file, 0, false);
+        m.write(file, 0, "mine");
+        m.put("file", "second");
+        m.contents.commit(file);
+        assertThat(m.get("file")).isEqualTo("mine");
+    }
+
+    @Test
+    void anOpenTemporaryFileIsRenamedOverTheDocument() throws IOException {
+        m.put("report", "old");
+        m.list(m.top);
+        Node old = m.find("report");
+        Node temporary = create(m.top, "~tmp");
+        m.write(temporary, 0, "new");
+
+        m.names.rename(m.top, "~tmp", m.top, "report", true);
+
+        assertThat(m.get("report")).isEqualTo("new");
+        assertThat(m.list(m.top)).containsExactly("report");
+        assertThat(m.find("report")).isSameAs(temporary);
+        refused(Reason.CHANGED, () -> m.read(old));
+    }
+
+    @Test
+    void aFolderIsRenamedUnderAnUpload() throws IOException {
+        byte[] bytes = noise(PART + 5);
+        Node file = create(m.names.makeFolder(m.top, "old"), "large");
+        write(file, bytes, 0, PART);
+        refused(Reason.NOT_EMPTY, () -> m.names.removeFolder(m.top, "old"));
+
+        m.names.rename(m.top, "old", m.top, "new", true);
+        write(file, bytes, PART, bytes.length);
+        m.contents.commit(file);
+
+        assertThat(m.keys()).containsExactly("new/", "new/large");
+        assertStored("new/large", bytes);
+        assertThat(m.openUploads()).isZero();
+    }
+
+    @Test
+    void handlesAndTimesOutliveRenamesAndRestartsAndUnfinishedUploadsDoNot() throws IOException {
+        m.put("a/b/file", "one");
+        Node file = m.find("a/b/file");
+        m.write(file, 0, "two");
+        m.contents.setModified(file, Instant.ofEpochSecond(1234, 5));
+        m.names.rename(m.find("a/b"), "file", m.find("a"), "moved", true);
+        m.names.rename(m.top, "a", m.top, "c", true);
+        write(create(m.top, "unfinished"), noise(PART), 0, PART);
+
+        m.restart();
+
+        assertThat(m.read(m.tree.node(file.id))).isEqualTo("two");
+        assertThat(m.find("c/moved").id).isEqualTo(file.id);
+        assertThat(m.find("c/moved").attributes.modified()).isEqualTo(Instant.ofEpochSecond(1234, 5));
+        refused(Reason.NOT_FOUND, () -> m.find("unfinished"));
+        assertThat(m.openUploads()).isZero();
+
+        m.restart("another bucket", false);
+        refused(Reason.CHANGED, () -> m.tree.node(file.id));
+    }
+
+    @Test
+    void aFolderOutlivesItsLastFileAndADeletedFileIsNotStored() throws IOException {
+        m.put("folder/file", "old");
+        Node file = m.find("folder/file");
+        m.write(file, 0, "new");
+
+        m.names.removeFile(m.find("folder"), "file");
+        m.contents.commit(file);
+
+        assertThat(m.keys()).containsExactly("folder/");
+        m.names.removeFolder(m.top, "folder");
+        assertThat(m.keys()).isEmpty();
+    }
+
+    @Test
+    void anOpenFileCanBeDeletedAfterItsObject() throws IOException {
+        m.put("file", "old");
+        m.write(m.find("file"), 0, "new");
+        m.s3.deleteObject(delete -> delete.bucket(m.bucket).key("top/file"));
+
+        m.names.removeFile(m.top, "file");
+
+        refused(Reason.NOT_FOUND, () -> m.find("file"));
+    }
+
+    @Test
+    void aListingContinuesBehindADeletedEntry() throws IOException {
+        List.of("a", "b", "c", "x".repeat(256)).forEach(name -> m.put(name, ""));
+        Map.Entry<Long, FileEntry> first = m.tree.listing(m.top).after(0).firstEntry();
+        m.names.removeFile(m.top, first.getValue().name());
+        m.restart();
+        assertThat(m.tree.listing(m.top).after(first.getKey())).hasSize(2);
+    }
+
+    @Test
+    void namesThatAreTakenOrTooLongAndChangesOfAReadOnlyShareAreRefused() throws IOException {
+        m.list(m.top);
+        m.put("taken", "content");
+        refused(Reason.EXISTS, () -> create(m.top, "taken"));
+        refused(Reason.INVALID_NAME, () -> create(m.top, "x".repeat(256)));
+        refused(Reason.TOO_LARGE, () -> m.write(m.find("taken"), Long.MAX_VALUE, "x"));
+
+        m.restart("first", true);
+        refused(Reason.DENIED, () -> create(m.top, "new"));
+        refused(Reason.DENIED, () -> m.contents.open(m.find("taken"), true));
+        refused(Reason.DENIED, () -> m.names.removeFile(m.top, "taken"));
+        refused(Reason.DENIED, () -> m.names.rename(m.top, "taken", m.top, "other", true));
+    }
+
+    @Test
+    void thePartsCoverAFileWithinTheLimitsOfS3() {
+        for (int part = 0; part < 10_000; part++) {
+            assertThat(Parts.start(part + 1) - Parts.start(part)).isBetween(Parts.FIRST_BYTES, Parts.MAX_BYTES);
+            assertThat(List.of(Parts.at(Parts.start(part)), Parts.at(Parts.start(part + 1) - 1)))
+                    .containsOnly(part);
+        }
+    }
+}
