@@ -146,9 +146,9 @@ class SwiftClientsIT {
     void rcloneSynchronizesWithSegments() throws Exception {
         putInParts("parts");
         assertThat(shell("""
-                rclone copyto s:$B/parts parts
+                if rclone moveto --retries 1 --low-level-retries 1 s:$B/parts s:$B/moved; then exit 1; fi
+                rclone moveto s:$B/parts parts
                 cmp parts tree/large
-                rclone moveto --retries 1 s:$B/parts s:$B/moved || rclone moveto s:$B/parts moved
                 rclone sync --swift-chunk-size 2M tree s:$B/tree
                 rclone check --download tree s:$B/tree
                 rclone rcat s:$B/piped < tree/large
