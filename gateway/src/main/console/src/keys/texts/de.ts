@@ -46,6 +46,20 @@ export const de: typeof en = {
   deleteKey: (key) => `${key} löschen`,
   deleteText:
     "Programme, die diesen Schlüssel verwenden, verlieren ihren Zugriff endgültig. Ihre Dateien bleiben erhalten. Im Zweifel deaktivieren Sie ihn zuerst.",
+  review: "Zu prüfende Schlüssel",
+  reviewText:
+    "Aktive Schlüssel des Kontos und seiner Benutzer, die ungenutzt oder alt sind oder zu viele Rechte haben.",
+  nothingToReview: "Kein Schlüssel muss geprüft werden",
+  owner: "Inhaber",
+  findings: "Befunde",
+  finding: {
+    UNUSED: "Ungenutzt",
+    OLD: "Alter geheimer Schlüssel",
+    ACCOUNT_ROOT: "Alle Rechte des Kontos",
+    OPERATOR: "Betreiberrolle",
+    ALL_BUCKETS: "Schreibt in alle Buckets",
+    GRANTS_RIGHTS: "Vergibt Rechte",
+  },
   connect: "Ein Programm verbinden",
   connectText:
     "Ersetzen Sie die Werte, die mit YOUR_ beginnen. Wenn Sie einen Schlüssel erstellen, ist er in diesen Zeilen schon eingetragen.",

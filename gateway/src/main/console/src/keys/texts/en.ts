@@ -45,6 +45,19 @@ export const en = {
   deleteKey: (key: string) => `Delete ${key}`,
   deleteText:
     "Programs that use this key lose their access permanently. Their files stay. If you are unsure, deactivate it first.",
+  review: "Keys to review",
+  reviewText: "Active keys of the account and its users that are unused, old or overprivileged.",
+  nothingToReview: "No key needs a review",
+  owner: "Owner",
+  findings: "Findings",
+  finding: {
+    UNUSED: "Unused",
+    OLD: "Old secret",
+    ACCOUNT_ROOT: "All rights of the account",
+    OPERATOR: "Operator role",
+    ALL_BUCKETS: "Writes to all buckets",
+    GRANTS_RIGHTS: "Grants rights",
+  },
   connect: "Connect a program",
   connectText:
     "Replace the values that begin with YOUR_. When you create a key, these lines come with the key filled in.",

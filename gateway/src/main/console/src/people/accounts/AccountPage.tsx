@@ -3,6 +3,7 @@ import { UsersRound } from "lucide-react";
 import { Link } from "react-router";
 import { useAdmin } from "../../api/admin";
 import { KeyList } from "../../keys/KeyList";
+import { KeyReport } from "../../keys/KeyReport";
 import { LimitCards } from "../../limits/LimitCards";
 import { LevelProfile } from "../../profiles/LevelProfile";
 import { useSession } from "../../session/useSession";
@@ -66,6 +67,7 @@ export function AccountPage() {
             <LimitCards kind="account" name={account} />
             <Usage of={{ account }} />
             <KeyList account={account} />
+            {may("ReportAccessKeys") && <KeyReport account={account} />}
             <LevelProfile level={{ kind: "account", name: account }} />
           </>
         )}

@@ -99,6 +99,20 @@ class BucketsConsoleIT {
     }
 
     @Test
+    void anAccountsPageNamesTheKeysToReview(Store store) {
+        try (Store account = store.newAccount();
+                Console console = CHROMIUM.signedIn(store)) {
+            admin(account, "POST", "accounts/-/users", "{'name':'ann'}");
+            admin(account, "PUT", "accounts/-/users/ann/policies/AmazonS3FullAccess", "");
+            admin(account, "POST", "keys", "{'account':'-','user':'ann','name':'uploader'}");
+            console.go("/people/account?account=" + account.accountId());
+            assertThat(console.row("uploader")).containsText("Writes to all buckets");
+            assertThat(console.find(AriaRole.REGION, "Keys to review")).containsText("All rights of the account");
+            console.assertAccessible();
+        }
+    }
+
+    @Test
     void aUserWhoIsLimitedToAPrefixFindsItAndNoOtherBucket(Store store) {
         try (Store account = store.newAccount()) {
             String homes = account.newBucket();
