@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Walks through the providers' guides and Coffer's other features against a running store, and prints `WALK.STEP yes|partly|no why` for each step.
+"""Walks through the providers' guides and Coffer's other features against a running store, and prints `WALK.STEP yes|no why` for each step.
 
     ENDPOINT=https://127.0.0.1:9000 ADMIN=https://127.0.0.1:9001 ACCESS=... SECRET=... check.py [WALK...]
 

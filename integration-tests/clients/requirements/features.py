@@ -33,11 +33,13 @@ class Features(Walk):
 
     @step()
     def api_for_everything(self):
-        """An OpenAPI document describes the routes for identities, profiles, delivery, protection, usage and the cluster."""
+        """An OpenAPI document describes the routes for identities, profiles, delivery, protection, quotas, rate limits, reports and the cluster."""
         paths = self.store.send("GET", self.store.admin_endpoint + "/v1/openapi.json").expect("200").json["paths"]
-        for path in ("tenants", "keys", "accounts/{account}/profile", "buckets/{bucket}/policy/{policy}", "protection/policies", "usage", "nodes"):
+        for path in (
+            "tenants", "keys", "accounts/{account}/profile", "buckets/{bucket}/policy/{policy}", "protection/policies",
+            "quotas", "rate-limits", "usage", "statements", "nodes",
+        ):
             assert f"/v1/{path}" in paths, path
-        return "There are no limits on rates and no reports."
 
     @step()
     def protection_policies(self):

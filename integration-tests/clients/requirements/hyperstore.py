@@ -11,7 +11,7 @@ from botocore.config import Config
 
 import calls
 from store import Key
-from walk import Elsewhere, Walk, etag, eventually, outcome, refused, same, step
+from walk import Elsewhere, Walk, etag, eventually, outcome, refused, same, step, with_root_key
 
 
 def policy(**statement):
@@ -101,9 +101,10 @@ class HyperStore(Walk):
         role = iam.create_role(RoleName="APIGatewayS3APIRole", AssumeRolePolicyDocument=policy(Effect="Allow", Principal=trusted, Action="sts:AssumeRole"))["Role"]
         iam.attach_role_policy(RoleName=role["RoleName"], PolicyArn="arn:aws:iam::aws:policy/AmazonS3FullAccess")
         given = self.client(service="sts").assume_role(RoleArn=role["Arn"], RoleSessionName="gateway")["Credentials"]
-        session, folder = Key(given["AccessKeyId"], given["SecretAccessKey"], given["SessionToken"]), f"{self.endpoint}/{self.name('apig-demo')}"
+        self.session = Key(given["AccessKeyId"], given["SecretAccessKey"], given["SessionToken"])
+        folder = f"{self.endpoint}/{self.name('apig-demo')}"
 
-        def rest(method, item="", body=b"", key=session):
+        def rest(method, item="", body=b"", key=self.session):
             return self.store.v4(key, self.region, method, folder + item, {"Content-Type": "application/xml", "Cache-Control": "no-cache"}, body)
 
         namespace = "http://s3.amazonaws.com/doc/2006-03-01/"
@@ -111,20 +112,35 @@ class HyperStore(Walk):
         rest("PUT", "/Readme.txt", b"read me").expect("200")
         same((rest("GET", "/Readme.txt").body, rest("HEAD", "/Readme.txt").status), (b"read me", 200))
         assert b"<Key>Readme.txt</Key>" in rest("GET").expect("200").body
-        rest("GET", key=session._replace(token=None)).expect("403")
+        rest("GET", key=self.session._replace(token=None)).expect("403")
         rest("DELETE", "/Readme.txt").expect("204")
         rest("DELETE").expect("204")
 
     @step()
-    def versions_expiry_and_encryption(self):
-        """Versioning keeps what is overwritten, a lifecycle rule tells when an object expires, and the store encrypts on request."""
+    def session_tokens(self):
+        """A temporary key also signs forms and links, and only together with its token."""
+        target, config = {"Bucket": self.bucket, "Key": "temporary"}, Config(signature_version="s3v4")
+        for token, posted, read in ((self.session.token, "204", "200"), (None, "403", "403")):
+            s3 = self.client(self.session._replace(token=token), config=config)
+            self.store.post_form(s3.generate_presigned_post(**target), b"form").expect(posted)
+            self.store.send("GET", s3.generate_presigned_url("get_object", target)).expect(read)
+
+    @step()
+    def versions_and_expiry(self):
+        """Versioning keeps what is overwritten, and a lifecycle rule tells when an object expires."""
         bucket = self.new_bucket("advanced")
         self.s3.put_bucket_versioning(Bucket=bucket, VersioningConfiguration={"Status": "Enabled"})
         self.s3.put_bucket_lifecycle_configuration(Bucket=bucket, LifecycleConfiguration={"Rules": [{"Status": "Enabled", "Filter": {}, "Expiration": {"Days": 1}}]})
         eventually(lambda: {"Expiration", "VersionId"} <= set(self.s3.put_object(Bucket=bucket, Key="probe")))
-        first = self.s3.put_object(Bucket=bucket, Key="k", Body=b"first", ServerSideEncryption="AES256")
+        first = self.s3.put_object(Bucket=bucket, Key="k", Body=b"first")
         self.s3.put_object(Bucket=bucket, Key="k", Body=b"second")
-        same((first["ServerSideEncryption"], self.read(bucket, "k", VersionId=first["VersionId"]), self.read(bucket, "k")), ("AES256", b"first", b"second"))
+        same((self.read(bucket, "k", VersionId=first["VersionId"]), self.read(bucket, "k")), (b"first", b"second"))
+
+    @step()
+    def encryption(self):
+        """The store encrypts an object on request."""
+        put = with_root_key(self.s3.put_object, Bucket=self.bucket, Key="sealed", Body=b"sealed", ServerSideEncryption="AES256")
+        same((put["ServerSideEncryption"], self.read(self.bucket, "sealed")), ("AES256", b"sealed"))
 
     @step()
     def customer_keys(self):

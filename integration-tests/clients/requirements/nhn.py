@@ -143,7 +143,7 @@ class Nhn(Walk):
             (f"rm s3://{bucket}/photo.jpg", f"delete: s3://{bucket}/photo.jpg"),
             (f"rb s3://{bucket}", f"remove_bucket: {bucket}"),
         ]:
-            found = self.store.aws(f"--endpoint-url={self.endpoint}", "s3", *command.split())
+            found = self.store.aws(self.endpoint_option, "s3", *command.split())
             assert re.search(printed, found), f"{command}: {found}"
         with open(f"{self.store.work}/back.jpg", "rb") as back:
             same(back.read(), b"photo")

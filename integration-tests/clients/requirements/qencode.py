@@ -9,7 +9,7 @@ from botocore.config import Config
 
 import calls
 from store import Key
-from walk import Elsewhere, Walk, etag, eventually, outcome, refused, same, step
+from walk import Elsewhere, Walk, etag, eventually, outcome, refused, same, step, with_root_key
 
 # Since 1.36 boto3 sends checksum headers unasked, and the guide says that they are refused.
 SENDS_CHECKSUMS = "request_checksum_calculation" in Config.OPTION_DEFAULTS
@@ -143,15 +143,19 @@ class Qencode(Walk):
         same([found["VersionId"] for found in self.s3.list_object_versions(Bucket=self.bucket, Prefix="whole")["Versions"]], ["null"])
 
     @step()
-    def cors_and_encryption(self):
-        """CORS rules and default encryption are set, read and deleted."""
+    def cors(self):
+        """CORS rules are set, read and deleted."""
         bucket, rules = {"Bucket": self.bucket}, [{"AllowedMethods": ["GET"], "AllowedOrigins": ["https://player.test"]}]
         self.s3.put_bucket_cors(**bucket, CORSConfiguration={"CORSRules": rules})
         same(self.s3.get_bucket_cors(**bucket)["CORSRules"], rules)
         self.s3.delete_bucket_cors(**bucket)
         refused("404 NoSuchCORSConfiguration", self.s3.get_bucket_cors, **bucket)
-        default = {"ApplyServerSideEncryptionByDefault": {"SSEAlgorithm": "AES256"}}
-        self.s3.put_bucket_encryption(**bucket, ServerSideEncryptionConfiguration={"Rules": [default]})
+
+    @step()
+    def encryption(self):
+        """Default encryption is set, read and deleted."""
+        bucket, default = {"Bucket": self.bucket}, {"ApplyServerSideEncryptionByDefault": {"SSEAlgorithm": "AES256"}}
+        with_root_key(self.s3.put_bucket_encryption, **bucket, ServerSideEncryptionConfiguration={"Rules": [default]})
         assert default.items() <= self.s3.get_bucket_encryption(**bucket)["ServerSideEncryptionConfiguration"]["Rules"][0].items()
         eventually(lambda: self.s3.put_object(**bucket, Key="secret", Body=b"s").get("ServerSideEncryption"), "AES256")
         same(outcome(self.s3.delete_bucket_encryption, **bucket), "204")

@@ -42,6 +42,16 @@ def refused(wanted, call, **arguments):
     assert found == wanted or found.split()[0] == wanted, f"{call.__name__} {arguments!r:.200}: expected {wanted}, got {found}"
 
 
+def with_root_key(call, **arguments):
+    """Makes a call that asks for encryption, which a cluster offers only if it was given a root key."""
+    try:
+        return call(**arguments)
+    except ClientError as error:
+        if "has no root key" in error.response["Error"]["Message"]:
+            raise Elsewhere("a root key for encryption") from error
+        raise
+
+
 def eventually(probe, wanted=True):
     """Waits for what takes a moment to reach every gateway."""
     end = time.monotonic() + PATIENCE_SECONDS
@@ -67,6 +77,8 @@ class Walk:
         self.native = self.profile is None or store.admin("GET", "/v1/profile").expect("200").json["profile"] == self.profile
         self.region = self.region if self.native and self.region else store.region
         self.endpoint = store.at(self.host()) if self.native and self.host() else store.endpoint
+        # The aws command finds the host names through a proxy that carries only HTTPS.
+        self.endpoint_option = f"--endpoint-url={self.endpoint if store.secure else store.endpoint}"
         self.account, self.key = self.new_account("customer")
         self.s3 = self.client()
 
@@ -94,7 +106,7 @@ class Walk:
 
     def aws(self, *arguments, **variables):
         keys = {"AWS_ACCESS_KEY_ID": self.key.access, "AWS_SECRET_ACCESS_KEY": self.key.secret, "AWS_DEFAULT_REGION": self.region}
-        return self.store.aws(f"--endpoint-url={self.endpoint}", *arguments, **keys, **variables)
+        return self.store.aws(self.endpoint_option, *arguments, **keys, **variables)
 
     def name(self, word):
         return f"{word}-{self.tag}"
@@ -131,12 +143,11 @@ class Walk:
         return passed
 
     def _take(self, method):
-        """A step that returns a text is met partly, and the text says what is missing."""
         try:
             if method.cluster and not self.native:
                 raise Elsewhere(f"a store with s3.profile: {self.profile}")
-            missing = method(self)
-            return ("partly", f"{method.__doc__} {missing}") if missing else ("yes", method.__doc__)
+            method(self)
+            return "yes", method.__doc__
         except Elsewhere as need:
             return None, f"needs {need}"
         except Exception as failure:

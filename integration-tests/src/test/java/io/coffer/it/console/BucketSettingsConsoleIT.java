@@ -43,6 +43,8 @@ class BucketSettingsConsoleIT {
         process = StoreProcess.start(
                 List.of(directory),
                 Map.of(
+                        "COFFER_S3_REGIONS",
+                        "us-east-1,eu-west-1",
                         "COFFER_WEBSITE_HOSTS",
                         "{bucket}.site.localhost",
                         "COFFER_ENCRYPTION_ROOT_KEY",
@@ -55,6 +57,28 @@ class BucketSettingsConsoleIT {
     void stop() {
         store.close();
         process.close();
+    }
+
+    @Test
+    void aNewBucketGetsTheChosenRegionProtectionAndLock() {
+        String bucket = store.freshName();
+        store.admin("POST", "/v1/protection/policies")
+                .body("{\"name\":\"scratch\",\"large\":\"replica-1\"}")
+                .send();
+        try (Console console = CHROMIUM.signedIn(store).go("/buckets")) {
+            console.button("Create bucket").click();
+            console.field("Name").fill(bucket);
+            console.field("Region").selectOption("eu-west-1");
+            console.field("Protection").selectOption("scratch");
+            console.field("Object Lock").check();
+            console.button("Create").click();
+            assertThat(console.find(AriaRole.HEADING, bucket)).isVisible();
+        }
+        RawResponse head = store.request("HEAD", "/" + bucket).send();
+        assertThat(head.header("x-amz-bucket-region")).isEqualTo("eu-west-1");
+        assertThat(head.header("x-coffer-protection")).isEqualTo("scratch");
+        assertThat(store.request("GET", "/" + bucket + "?object-lock").send().element("ObjectLockEnabled"))
+                .isEqualTo("Enabled");
     }
 
     @Test

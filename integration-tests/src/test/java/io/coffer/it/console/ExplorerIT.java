@@ -103,6 +103,10 @@ class ExplorerIT {
     @Test
     void oddNamesAreUploadedPreviewedDownloadedAndDeleted() throws IOException {
         String odd = "50% a+b #1.txt";
+        // The explorer reads files also where S3 refuses to.
+        store.admin("PATCH", "/v1/buckets/" + bucket + "/profile")
+                .body("{\"switches\":{\"s3.access-mode\":\"cdn-origin\"}}")
+                .send();
         try (Console console = CHROMIUM.signedIn(store).go("/buckets/" + bucket)) {
             console.button("New folder").click();
             console.field("Name").fill("про");
@@ -119,6 +123,10 @@ class ExplorerIT {
             Download file = console.page().waitForDownload(console.button("Download")::click);
             assertThat(file.suggestedFilename()).isEqualTo(odd);
             assertThat(file.path()).hasContent("half");
+            assertThat(store.request("GET", "/" + bucket + "/" + encoded("про/" + odd))
+                            .send()
+                            .text())
+                    .contains("GetObjectDisabled");
             assertThat(store.s3()
                             .headObject(head -> head.bucket(bucket).key("про/" + odd))
                             .cacheControl())

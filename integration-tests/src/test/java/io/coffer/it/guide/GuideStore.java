@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -58,10 +59,16 @@ final class GuideStore implements AutoCloseable {
     private final JsonNode key;
 
     GuideStore(String profile, Path directory) throws Exception {
+        this(profile, directory, 1);
+    }
+
+    GuideStore(String profile, Path directory, int disks) throws Exception {
         this.directory = directory;
-        this.certificate = directory.resolve("data/keys/certificate.pem");
+        this.certificate = directory.resolve("disk-0/keys/certificate.pem");
         this.process = StoreProcess.start(
-                List.of(directory.resolve("data")),
+                IntStream.range(0, disks)
+                        .mapToObj(disk -> directory.resolve("disk-" + disk))
+                        .toList(),
                 Map.of(
                         "COFFER_S3_PROFILE",
                         profile,

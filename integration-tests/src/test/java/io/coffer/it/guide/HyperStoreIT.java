@@ -25,16 +25,12 @@ class HyperStoreIT {
 
     @BeforeAll
     static void start() throws Exception {
-        store = new GuideStore("hyperstore", directory);
+        store = new GuideStore("hyperstore", directory, 8);
     }
 
-    /** Six chunks of data and two of parity need more disks than this store has; {@code CodedDisksIT} has codes. */
     @Test
     void boto3AndTheAwsCommandWalkThroughTheOverviewAndTheFeatures() throws Exception {
-        assertThat(store.walk("hyperstore", "features"))
-                .satisfiesExactly(
-                        line -> assertThat(line).startsWith("Features.api_for_everything partly "),
-                        line -> assertThat(line).isEqualTo("# Features.erasure_code needs eight disks"));
+        assertThat(store.walk("hyperstore", "features")).isEmpty();
     }
 
     @Test
