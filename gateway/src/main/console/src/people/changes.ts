@@ -60,6 +60,16 @@ export const removePassword = (user: User): Change => ({
   run: () => admin.DELETE(`${ROUTES.user}/password`, about(user)),
 });
 
+export const addSshKey = (user: User, publicKey: string): Change => ({
+  command: shell("coffer admin ssh-key add", user.name, "id_ed25519.pub", "--account", user.account),
+  run: () => admin.POST(`${ROUTES.user}/ssh-keys`, { ...about(user), body: { publicKey } }),
+});
+
+export const removeSshKey = ({ account, name }: User, id: string): Change => ({
+  command: shell("coffer admin ssh-key delete", name, id, "--account", account),
+  run: () => admin.DELETE(`${ROUTES.user}/ssh-keys/{id}`, { params: { path: { account, user: name, id } } }),
+});
+
 export const setOperator = (user: User, role: OperatorRole): Change => ({
   command: command(user, "operator", role.toLowerCase().replace("_", "-")),
   run: () => admin.PUT(`${ROUTES.user}/operator`, { ...about(user), body: { role } }),

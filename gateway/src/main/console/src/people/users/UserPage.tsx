@@ -18,6 +18,7 @@ import { Copyable, Enabled, Hint, known, NameLink, type Open, SectionButton } fr
 import { Permissions } from "../policies/Permissions";
 import { t } from "../texts";
 import { apply } from "../useChanges";
+import { SshKeys } from "./SshKeys";
 import { UserItems } from "./UserItems";
 
 export function UserPage() {
@@ -54,6 +55,7 @@ export function UserPage() {
             </SimpleGrid>
             <Permissions holder={user} shown={shown} open={open} />
             <KeyList account={user.account} user={user.name} />
+            <SshKeys user={user} open={open} />
             <LimitCards {...user} />
           </>
         )}

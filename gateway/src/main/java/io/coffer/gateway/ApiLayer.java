@@ -30,6 +30,8 @@ import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.SystemFiles;
 import io.coffer.gateway.api.swift.SwiftParts;
 import io.coffer.gateway.api.swift.SwiftService;
+import io.coffer.gateway.api.sftp.SftpLogins;
+import io.coffer.gateway.api.sftp.SftpServer;
 import io.coffer.gateway.api.web.AcmeChallenges;
 import io.coffer.gateway.api.web.CrossOrigin;
 import io.coffer.gateway.api.web.DeliveryHost;
@@ -67,6 +69,7 @@ final class ApiLayer {
     final S3Service s3;
     final S3Bridge bridge;
     final SwiftService swift;
+    final SftpServer.Parts sftp;
     final Serving serving;
     final ExchangeHandler s3Address;
     final ExchangeHandler sitesAddress;
@@ -94,6 +97,8 @@ final class ApiLayer {
         s3 = s3();
         bridge = new S3Bridge(s3);
         swift = swift();
+        sftp = new SftpServer.Parts(
+                bridge, new SftpLogins(access.identities, access.federation, parts.clock()), ids, access.audit);
         serving = serving();
         DeliveryHost delivery = delivery();
         FrontEnd challenges = new AcmeChallenges(features.acme);

@@ -25,6 +25,7 @@ import io.coffer.gateway.access.settings.ProfileChanges;
 import io.coffer.gateway.api.bridge.S3Bridge;
 import io.coffer.gateway.api.s3.ProtocolErrors;
 import io.coffer.gateway.api.s3.S3Settings;
+import io.coffer.gateway.api.sftp.SftpServer;
 import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.HostNames;
@@ -223,6 +224,10 @@ public final class Gateway implements Measured {
     /** Returns the S3 pipeline for front ends with their own listener. */
     public S3Bridge bridge() {
         return api.bridge;
+    }
+
+    public SftpServer.Parts sftp() {
+        return api.sftp;
     }
 
     public Identities identities() {

@@ -60,6 +60,8 @@ final class ArchitectureTest {
             "console uses s3", // It passes the requests of sessions to the same pipeline.
             "bridge uses s3", // It passes the work of other protocols to the same pipeline.
             "swift uses bridge", // It translates its requests into those of S3.
+            "sftp uses bridge",
+            "sftp uses files",
             "admin uses web", // It sends downloads as a delivery host does.
             "alert uses health", // It announces the alarms.
             "acme uses domain", // It orders certificates for custom domains.
@@ -84,6 +86,7 @@ final class ArchitectureTest {
             Map.entry("OpenTelemetry", Set.of("io.opentelemetry..")),
             Map.entry("Nimbus JOSE", Set.of("com.nimbusds..")),
             Map.entry("acme4j", Set.of("org.shredzone.acme4j..")),
+            Map.entry("MINA SSHD", Set.of("org.apache.sshd..")),
             Map.entry("UnboundID", Set.of("com.unboundid..")),
             Map.entry("Jakarta Mail", Set.of("jakarta.mail..", "org.eclipse.angus..")),
             Map.entry(

@@ -64,10 +64,15 @@ public final class Sealer {
 
     /** A short text that differs between clusters and reveals nothing about the key. */
     public String fingerprint() {
+        return HexFormat.of().formatHex(derive("fingerprint"), 0, 4);
+    }
+
+    /** Returns 32 secret bytes that are the same on every node, and that reveal nothing about the key or about those of another purpose. */
+    public byte[] derive(String purpose) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(clusterKey);
-            return HexFormat.of().formatHex(mac.doFinal("fingerprint".getBytes(StandardCharsets.US_ASCII)), 0, 4);
+            return mac.doFinal(purpose.getBytes(StandardCharsets.US_ASCII));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java runtime has this algorithm", e);
         }

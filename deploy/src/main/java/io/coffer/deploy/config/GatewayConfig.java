@@ -39,6 +39,7 @@ public record GatewayConfig(
         String declaredState,
         AuditConfig audit,
         AlarmsConfig alarms,
+        SftpConfig sftp,
         OutboundConfig outbound,
         @KeysOf(SwitchKeys.class) Layer switches,
         FederationSettings federation,
@@ -62,6 +63,7 @@ public record GatewayConfig(
                 "",
                 new AuditConfig(),
                 new AlarmsConfig(),
+                new SftpConfig(),
                 new OutboundConfig(),
                 Layer.EMPTY,
                 new FederationSettings(),
@@ -92,6 +94,7 @@ public record GatewayConfig(
                 federation,
                 swift,
                 alarms,
+                sftp,
                 this);
     }
 

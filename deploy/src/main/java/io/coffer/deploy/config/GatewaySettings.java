@@ -31,4 +31,5 @@ public record GatewaySettings(
         FederationSettings federation,
         SwiftSettings swift,
         AlarmsConfig alarms,
+        SftpConfig sftp,
         Record configuration) {}

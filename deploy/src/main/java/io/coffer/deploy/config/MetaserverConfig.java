@@ -85,6 +85,7 @@ public record MetaserverConfig(
                 new FederationSettings(),
                 new SwiftSettings(),
                 new AlarmsConfig(),
+                new SftpConfig(),
                 this);
     }
 

@@ -54,6 +54,7 @@ public record ServerConfig(
         String declaredState,
         AuditConfig audit,
         AlarmsConfig alarms,
+        SftpConfig sftp,
         OutboundConfig outbound,
         @KeysOf(SwitchKeys.class) Layer switches,
         FederationSettings federation,
@@ -76,6 +77,7 @@ public record ServerConfig(
                 "",
                 new AuditConfig(),
                 new AlarmsConfig(),
+                new SftpConfig(),
                 new OutboundConfig(),
                 Layer.EMPTY,
                 new FederationSettings(),
@@ -109,6 +111,7 @@ public record ServerConfig(
                 federation,
                 swift,
                 alarms,
+                sftp,
                 this);
     }
 
@@ -130,6 +133,7 @@ public record ServerConfig(
                 declaredState,
                 audit,
                 alarms,
+                sftp,
                 outbound,
                 switches,
                 federation,
@@ -154,6 +158,7 @@ public record ServerConfig(
                 declaredState,
                 audit,
                 alarms,
+                sftp,
                 outbound,
                 switches,
                 federation,
@@ -178,6 +183,7 @@ public record ServerConfig(
                 declaredState,
                 audit,
                 alarms,
+                sftp,
                 outbound,
                 switches,
                 federation,

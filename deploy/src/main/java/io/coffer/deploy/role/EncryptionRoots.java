@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /** Loads the configured root keys from the environment, from files or from Vault. */
 public final class EncryptionRoots {
     private static final Logger LOG = LoggerFactory.getLogger(EncryptionRoots.class);
-    private static final int MAX_FILE_BYTES = 4096;
+    private static final int MAX_FILE_BYTES = 16 << 10;
 
     private EncryptionRoots() {}
 
@@ -118,7 +118,7 @@ public final class EncryptionRoots {
         }
     }
 
-    private static String content(String file) throws IOException {
+    static String content(String file) throws IOException {
         byte[] saved = directory(file).readSmall(new File(file).getName(), MAX_FILE_BYTES);
         return SavedText.strip(SavedText.decodeLeniently(saved));
     }

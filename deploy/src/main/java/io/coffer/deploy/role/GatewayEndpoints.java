@@ -36,6 +36,7 @@ public final class GatewayEndpoints {
     private final HttpServer s3;
     private final Optional<HttpServer> sites;
     private final Optional<HttpServer> swift;
+    private final Optional<HostPort> sftp;
 
     /** An address as it is configured. */
     private record Listener(String key, HostPort address, boolean secure) {}
@@ -45,8 +46,9 @@ public final class GatewayEndpoints {
      *
      * @param keys the directory for a self-signed certificate
      * @param loops the threads of the S3 and site endpoints
+     * @param sftp the address at which SFTP is already served
      */
-    record Parts(Gateway gateway, FileSystem keys, EventLoops loops, RoleContext context) {}
+    record Parts(Gateway gateway, FileSystem keys, EventLoops loops, RoleContext context, Optional<HostPort> sftp) {}
 
     GatewayEndpoints(
             ServerConfig.S3 config,
@@ -56,6 +58,7 @@ public final class GatewayEndpoints {
             Parts parts)
             throws IOException, StartException {
         Gateway gateway = parts.gateway();
+        this.sftp = parts.sftp();
         List<Listener> ofS3 = ofS3(config, tls);
         List<Listener> ofSites = ofSites(config);
         List<Listener> ofSwift = ofSwift(swiftConfig, tls.enabled());
@@ -222,6 +225,7 @@ public final class GatewayEndpoints {
         swift.ifPresent(server -> line.append(" Swift on ").append(Endpoints.uri(server)));
         sites.ifPresent(server ->
                 server.ports().forEach(port -> line.append(" sites on ").append(Endpoints.uri(port))));
+        sftp.ifPresent(address -> line.append(" SFTP on sftp://").append(address));
         return line.toString();
     }
 

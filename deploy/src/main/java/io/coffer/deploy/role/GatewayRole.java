@@ -47,6 +47,7 @@ public final class GatewayRole {
     private final Relay relay;
     private final BufferPool buffers;
     private final Gateway gateway;
+    private final ClusterKey clusterKey;
 
     /**
      * The dependencies that differ between processes.
@@ -80,6 +81,7 @@ public final class GatewayRole {
         this.settings = settings;
         this.home = parts.home();
         this.relay = parts.relay();
+        this.clusterKey = parts.clusterKey();
         this.buffers = BufferPool.ofTotalBytes(
                 BufferPool.DEFAULT_BUFFER_BYTES, settings.memory().bufferBytes());
         InstantSource clock = context.clock() instanceof InstantSource source ? source : context.clock()::now;
@@ -160,7 +162,12 @@ public final class GatewayRole {
                 settings.admin(),
                 settings.tls(),
                 settings.swift(),
-                new GatewayEndpoints.Parts(gateway, keys, loops, context));
+                new GatewayEndpoints.Parts(
+                        gateway,
+                        keys,
+                        loops,
+                        context,
+                        SftpEndpoint.open(settings.sftp(), gateway, clusterKey, context)));
     }
 
     /** Logs the settings that an operator should know about. */

@@ -7,6 +7,7 @@ import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.role.EncryptionRoots;
 import io.coffer.deploy.role.FederationFiles;
 import io.coffer.deploy.role.GatewayEndpoints;
+import io.coffer.deploy.role.SftpEndpoint;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
 import java.security.SecureRandom;
@@ -32,5 +33,6 @@ final class StartChecks {
         RootCredentials.own(environment);
         FederationFiles.load(config.federation(), config.tls(), config.s3().listen());
         GatewayEndpoints.requirePossible(config.s3(), config.admin(), config.tls(), config.swift());
+        SftpEndpoint.requirePossible(config.sftp());
     }
 }

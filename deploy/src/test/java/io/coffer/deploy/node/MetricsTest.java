@@ -61,6 +61,7 @@ class MetricsTest {
                     Duration.ofDays(1),
                     new AlarmsConfig.Email(),
                     new AlarmsConfig.Webhook("http://" + cluster.s3Address(), "", "", "")));
+            cluster.serveSftp();
             cluster.startGateway("");
             assertThat(cluster.request("PUT", "/bucket", new byte[0]).statusCode())
                     .isEqualTo(200);

@@ -15,6 +15,7 @@ import io.coffer.deploy.config.MetaserverConfig;
 import io.coffer.deploy.config.NodeConfig;
 import io.coffer.deploy.config.RolesConfig;
 import io.coffer.deploy.config.ServerConfig;
+import io.coffer.deploy.config.SftpConfig;
 import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.request.QueryParameters;
@@ -37,6 +38,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ThreadLocalRandom;
@@ -68,6 +70,7 @@ final class SmallCluster implements AutoCloseable {
     private final HostPort gatewayAdmin = free();
     private boolean readFiles;
     private AlarmsConfig alarms = new AlarmsConfig();
+    private SftpConfig sftp = new SftpConfig();
     private Map<String, String> environment = ENVIRONMENT;
     private String declaredState = "";
     private Runnable removal = () -> {};
@@ -239,6 +242,11 @@ final class SmallCluster implements AutoCloseable {
         alarms = config;
     }
 
+    /** Gateways that start from now on serve SFTP. */
+    void serveSftp() {
+        sftp = new SftpConfig(Optional.of(new HostPort("127.0.0.1", 0)), List.of());
+    }
+
     /** The admin addresses of the gateway, the metaserver and the dataserver. */
     List<HostPort> adminAddresses() {
         return List.of(gatewayAdmin, metaserverAdmin, dataserverAdmin);
@@ -341,6 +349,7 @@ final class SmallCluster implements AutoCloseable {
                 declaredState,
                 defaults.audit(),
                 alarms,
+                sftp,
                 defaults.outbound(),
                 defaults.switches(),
                 defaults.federation(),

@@ -56,6 +56,7 @@ final class PeopleIT {
 
             seesOnlyItsTenant(dean, campus, other);
             createsPolicyGroupAndUser(dean, bucket);
+            addsAndDeletesAnSshKey(dean);
             dean.link("Check access").click();
             dean.field("Resource").fill(bucket + "/private/plan");
             dean.button("Check").click();
@@ -143,6 +144,19 @@ final class PeopleIT {
         assertThat(dean.link("staff")).isVisible();
         assertThat(dean.text(MARKUP)).isVisible();
         dean.assertAccessible();
+    }
+
+    private static void addsAndDeletesAnSshKey(Console dean) {
+        String fingerprint = "SHA256:QApy4kFVMUxwAvmCE7WhcTl0ex/YbmlnwU/CTD2G1PE";
+        dean.button("Add SSH key").click();
+        dean.field("Public key")
+                .fill("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIP2z7Xetty+CSSwqojVxqXcA2LVyhStM8rmObDE4AtQ1 desk");
+        dean.button("Save").click();
+        assertThat(dean.row(fingerprint)).containsText("desk");
+        dean.assertAccessible();
+        dean.choose(fingerprint, "Delete");
+        dean.button("Delete").click();
+        assertThat(dean.text("logs in to SFTP as")).isVisible();
     }
 
     @Test

@@ -1,6 +1,8 @@
 package io.coffer.common.metadata.identity;
 
+import io.coffer.common.codec.Messages;
 import io.coffer.proto.metadata.IdentityMessages;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,15 +22,17 @@ public record User(
         @Nullable Password password,
         String origin,
         OperatorRole operator,
-        long sessionEpoch)
+        long sessionEpoch,
+        List<SshKey> sshKeys)
         implements PolicyHolder {
     public User {
         groups = Sorted.set(groups);
+        sshKeys = sshKeys.stream().sorted(Comparator.comparing(SshKey::id)).toList();
     }
 
     /** An enabled user that has no rights. */
     public User(EntityInfo info) {
-        this(info, Permissions.NONE, true, List.of(), null, "", OperatorRole.NONE, 0);
+        this(info, Permissions.NONE, true, List.of(), null, "", OperatorRole.NONE, 0, List.of());
     }
 
     @Override
@@ -43,32 +47,36 @@ public record User(
 
     @Override
     public User withInfo(EntityInfo now) {
-        return new User(now, permissions, enabled, groups, password, origin, operator, sessionEpoch);
+        return new User(now, permissions, enabled, groups, password, origin, operator, sessionEpoch, sshKeys);
     }
 
     @Override
     public User withPermissions(Permissions now) {
-        return new User(info, now, enabled, groups, password, origin, operator, sessionEpoch);
+        return new User(info, now, enabled, groups, password, origin, operator, sessionEpoch, sshKeys);
     }
 
     public User withEnabled(boolean now) {
-        return new User(info, permissions, now, groups, password, origin, operator, sessionEpoch);
+        return new User(info, permissions, now, groups, password, origin, operator, sessionEpoch, sshKeys);
     }
 
     public User withGroups(List<String> now) {
-        return new User(info, permissions, enabled, now, password, origin, operator, sessionEpoch);
+        return new User(info, permissions, enabled, now, password, origin, operator, sessionEpoch, sshKeys);
     }
 
     public User withPassword(@Nullable Password now) {
-        return new User(info, permissions, enabled, groups, now, origin, operator, sessionEpoch);
+        return new User(info, permissions, enabled, groups, now, origin, operator, sessionEpoch, sshKeys);
     }
 
     public User withOrigin(String now) {
-        return new User(info, permissions, enabled, groups, password, now, operator, sessionEpoch);
+        return new User(info, permissions, enabled, groups, password, now, operator, sessionEpoch, sshKeys);
     }
 
     public User withOperator(OperatorRole now) {
-        return new User(info, permissions, enabled, groups, password, origin, now, sessionEpoch);
+        return new User(info, permissions, enabled, groups, password, origin, now, sessionEpoch, sshKeys);
+    }
+
+    public User withSshKeys(List<SshKey> now) {
+        return new User(info, permissions, enabled, groups, password, origin, operator, sessionEpoch, now);
     }
 
     public User join(String group) {
@@ -81,7 +89,7 @@ public record User(
 
     /** The same user, whose sessions so far are void. */
     public User withoutSessions() {
-        return new User(info, permissions, enabled, groups, password, origin, operator, sessionEpoch + 1);
+        return new User(info, permissions, enabled, groups, password, origin, operator, sessionEpoch + 1, sshKeys);
     }
 
     @Override
@@ -92,7 +100,8 @@ public record User(
                 .addAllGroups(groups)
                 .setOrigin(origin)
                 .setOperator(operator.toMessage())
-                .setSessionEpoch(sessionEpoch);
+                .setSessionEpoch(sessionEpoch)
+                .addAllSshKeys(Messages.map(sshKeys, SshKey::toMessage));
         if (password != null) {
             m.setPassword(password.toMessage());
         }
@@ -111,6 +120,7 @@ public record User(
                 m.hasPassword() ? Password.fromMessage(m.getPassword()) : null,
                 m.getOrigin(),
                 OperatorRole.fromMessage(m.getOperator()),
-                m.getSessionEpoch());
+                m.getSessionEpoch(),
+                Messages.map(m.getSshKeysList(), SshKey::fromMessage));
     }
 }

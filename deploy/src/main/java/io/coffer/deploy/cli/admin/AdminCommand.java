@@ -44,6 +44,7 @@ public final class AdminCommand implements Callable<Integer> {
             TenantCommand.class,
             AccountCommand.class,
             UserCommand.class,
+            SshKeyCommand.class,
             GroupCommand.class,
             RoleCommand.class,
             PolicyCommand.class,

@@ -46,7 +46,7 @@ final class KeyCommand extends Noun {
             Optional.ofNullable(description).ifPresent(value -> members.put("description", value));
             Optional.ofNullable(expires).ifPresent(value -> members.put("expires", value));
             if (policy != null) {
-                members.put("policy", policy.isEmpty() ? "" : PolicyFile.read(policy));
+                members.put("policy", policy.isEmpty() ? "" : TextFile.read(policy, "policy"));
             }
             return members;
         }

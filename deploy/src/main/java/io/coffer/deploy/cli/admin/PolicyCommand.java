@@ -68,7 +68,7 @@ final class PolicyCommand extends Noun {
             throws AdminFailure {
         try (AdminClient client = admin.client()) {
             JsonNode result = Objects.requireNonNull(client.send(
-                    "POST", Map.of("document", PolicyFile.read(file), "trust", trust), "policies", "check"));
+                    "POST", Map.of("document", TextFile.read(file, "policy"), "trust", trust), "policies", "check"));
             if (!result.path("valid").asBoolean()) {
                 throw new AdminFailure(result.path("fault").asString());
             }
@@ -86,7 +86,7 @@ final class PolicyCommand extends Noun {
             throws AdminFailure {
         return send(
                 "POST",
-                given("name", name, "document", PolicyFile.read(file), "description", description),
+                given("name", name, "document", TextFile.read(file, "policy"), "description", description),
                 account.path("policies"));
     }
 
@@ -96,7 +96,7 @@ final class PolicyCommand extends Noun {
             @Parameters(paramLabel = "FILE", description = "The document; - for standard input.") String file,
             @Mixin AccountOption account)
             throws AdminFailure {
-        return send("PUT", Map.of("document", PolicyFile.read(file)), account.path("policies", name));
+        return send("PUT", Map.of("document", TextFile.read(file, "policy")), account.path("policies", name));
     }
 
     @Command(name = "list", description = "List policies.", mixinStandardHelpOptions = true)
@@ -148,7 +148,7 @@ final class PolicyCommand extends Noun {
             @ArgGroup(multiplicity = "1") Holder holder,
             @Mixin AccountOption account)
             throws AdminFailure {
-        return send("PUT", Map.of("document", PolicyFile.read(file)), holder.path(account, INLINE, name));
+        return send("PUT", Map.of("document", TextFile.read(file, "policy")), holder.path(account, INLINE, name));
     }
 
     @Command(

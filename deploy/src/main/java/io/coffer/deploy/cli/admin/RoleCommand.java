@@ -24,7 +24,7 @@ final class RoleCommand extends Noun {
             throws AdminFailure {
         return send(
                 "POST",
-                given("name", name, "trustPolicy", PolicyFile.read(file), "description", description),
+                given("name", name, "trustPolicy", TextFile.read(file, "policy"), "description", description),
                 account.path("roles"));
     }
 
@@ -34,7 +34,10 @@ final class RoleCommand extends Noun {
             @Parameters(paramLabel = "FILE", description = "The document; - for standard input.") String file,
             @Mixin AccountOption account)
             throws AdminFailure {
-        return send("PUT", Map.of("trustPolicy", PolicyFile.read(file)), account.path("roles", name, "trust-policy"));
+        return send(
+                "PUT",
+                Map.of("trustPolicy", TextFile.read(file, "policy")),
+                account.path("roles", name, "trust-policy"));
     }
 
     @Command(name = "list", description = "List roles.", mixinStandardHelpOptions = true)

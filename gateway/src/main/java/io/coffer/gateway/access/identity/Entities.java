@@ -267,6 +267,7 @@ public final class Entities {
     private static @Nullable String whatIsLeft(Entity entity) {
         return switch (entity) {
             case User user when user.password() != null -> "a login profile";
+            case User user when !user.sshKeys().isEmpty() -> "SSH keys";
             case User user when !user.groups().isEmpty() -> "groups";
             case PolicyHolder holder when !holder.permissions().inline().isEmpty() -> "inline policies";
             case PolicyHolder holder when !holder.permissions().attached().isEmpty() -> "attached policies";

@@ -29,6 +29,7 @@ public final class EntityLimits {
     public static final int POLICY_VERSIONS = 5;
     public static final int ATTACHED_POLICIES = 20;
     public static final int GROUPS_OF_USER = 200;
+    public static final int SSH_KEYS_OF_USER = 10;
     public static final int TAGS = 50;
     public static final int MAX_SESSION_SECONDS = 12 * 3600;
 

@@ -10,6 +10,7 @@ import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.HostMatch;
+import io.coffer.gateway.core.header.UriEncoding;
 import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.ExchangeHandler;
@@ -21,13 +22,18 @@ import io.coffer.gateway.store.metadata.RequestDeadline;
 import io.coffer.gateway.store.payload.PayloadCheck;
 import java.net.URI;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.endpoints.Endpoint;
+import software.amazon.awssdk.endpoints.EndpointUrl;
 import software.amazon.awssdk.services.s3.DelegatingS3Client;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.endpoints.S3EndpointParams;
 import software.amazon.awssdk.services.s3.model.S3Request;
 
 /** Gives a front end that has authenticated its client the S3 pipeline in that client's name. Nothing passes the network. Thread-safe. */
@@ -104,13 +110,25 @@ public final class S3Bridge {
                     ENDPOINT,
                     "us-east-1",
                     AnonymousCredentialsProvider.create().resolveCredentials());
-            shared = builder.forcePathStyle(true)
+            shared = builder.endpointProvider(S3Bridge::pathStyle)
                     .overrideConfiguration(builder.overrideConfiguration().toBuilder()
                             .retryStrategy(AwsRetryStrategy.doNotRetry())
                             .build())
                     .build();
         }
         return shared;
+    }
+
+    /** The SDK's own rules would move some names into the host, such as those of directory buckets, and the key would then be read as a bucket. */
+    private static CompletableFuture<Endpoint> pathStyle(S3EndpointParams request) {
+        String bucket = request.bucket();
+        if (bucket != null && (bucket.isEmpty() || bucket.contains("/"))) {
+            throw SdkClientException.create("This is no name of a bucket.");
+        }
+        String path = bucket == null ? "" : "/" + UriEncoding.component(bucket);
+        return CompletableFuture.completedFuture(Endpoint.builder()
+                .endpointUrl(EndpointUrl.fromString(ENDPOINT + path))
+                .build());
     }
 
     private record Proven(Proof proof) implements SenderCheck {

@@ -33,7 +33,6 @@ final class AccountActions {
         table.read("GetAccountAuthorizationDetails", AccountActions::details);
 
         // Terraform asks for these lists before it deletes a user or a role, and stops at an error.
-        offerEmpty(table, "ListSSHPublicKeys", "SSHPublicKeys", IamCall::owner);
         offerEmpty(table, "ListMFADevices", "MFADevices", IamCall::owner);
         offerEmpty(table, "ListSigningCertificates", "Certificates", IamCall::owner);
         offerEmpty(table, "ListServiceSpecificCredentials", "ServiceSpecificCredentials", IamCall::owner);

@@ -37,6 +37,7 @@ public final class IamActions {
         RoleActions.offer(table);
         KeyActions.offer(table);
         LoginActions.offer(table);
+        SshKeyActions.offer(table);
         PolicyActions.offer(table);
         PermissionActions.offer(table);
         TagActions.offer(table);

@@ -2,8 +2,10 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.Session;
@@ -77,6 +79,9 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FTALP     DELETE accounts/lab/users/ann?force=true
             FTALP     PUT accounts/lab/users/ann/password {'password':'short'}
             FTALP     DELETE accounts/lab/users/ann/password
+            FORTALPS  GET accounts/lab/users/ann/ssh-keys
+            FTALP     POST accounts/lab/users/ann/ssh-keys {'publicKey':'none'}
+            FTALP     DELETE accounts/lab/users/ann/ssh-keys/APKA400A72E24155314C
             FT        PUT accounts/lab/users/ann/operator {'role':'tenant-admin'}
             FTALPS    POST accounts/lab/users/ann/revoke-sessions
             F         POST directory/rebind {'all':true}
@@ -377,6 +382,9 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
         List<Who> callers = withBrowsers(callers());
         String target = key("'account':'lab','user':'ann'").id();
         group.given().bucket("lab-data", idOf("lab"));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        call(
+                "POST accounts/lab/users/ann/ssh-keys {'publicKey':'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIP2z7Xetty+CSSwqojVxqXcA2LVyhStM8rmObDE4AtQ1'}");
         group.intercept(Interceptor.failing(new RefusedException(Refusal.NO_SPACE, "frozen"))
                 .when(MetadataCall::isCommand));
         Set<String> tried = new HashSet<>();

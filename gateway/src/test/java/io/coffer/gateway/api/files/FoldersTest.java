@@ -12,6 +12,8 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
@@ -112,6 +114,12 @@ class FoldersTest {
         assertThat(names("")).containsExactly("full/", "new/", "older");
         assertThat(read("new/b/c")).isEqualTo("old/b/c");
         assertThat(read("new//hidden")).isEqualTo("old//hidden");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "a b", "a%", "a?b", "x--x-s3", "ü", "arn:aws:s3:us-east-1:000000000001:accesspoint/x"})
+    void anImpossibleBucketNameIsAnOrdinaryFailure(String bucket) {
+        assertThatThrownBy(() -> new Folders(s3, bucket).require("key")).isInstanceOf(FileException.class);
     }
 
     @Test

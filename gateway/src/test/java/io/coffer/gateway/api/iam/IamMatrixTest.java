@@ -4,6 +4,10 @@ import static io.coffer.gateway.api.iam.query.QueryClient.first;
 import static io.coffer.gateway.api.iam.query.QueryClient.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.gateway.api.iam.query.QueryClient.Key;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.audit.AuditEvent;
@@ -74,6 +78,10 @@ class IamMatrixTest extends IamFixture {
             GetLoginProfile user/p/x UserName=x
             UpdateLoginProfile user/p/x UserName=x PasswordResetRequired=true
             DeleteLoginProfile user/p/x UserName=x
+            UploadSSHPublicKey user/p/x UserName=x SSHPublicKeyBody=$SSH
+            GetSSHPublicKey user/p/x UserName=x SSHPublicKeyId=APKA400A72E24155314C Encoding=SSH
+            UpdateSSHPublicKey user/p/x UserName=x SSHPublicKeyId=APKA400A72E24155314C Status=Inactive
+            DeleteSSHPublicKey user/p/x UserName=x SSHPublicKeyId=APKA400A72E24155314C
             GetOpenIDConnectProvider oidc-provider/127.0.0.1/x $PROVIDER
             ListOpenIDConnectProviders oidc-provider/
             AddClientIDToOpenIDConnectProvider oidc-provider/127.0.0.1/x $PROVIDER ClientID=c
@@ -101,6 +109,13 @@ class IamMatrixTest extends IamFixture {
             Set.of("CreatePolicy", "CreateUser", "CreateGroup", "CreateRole", "CreateOpenIDConnectProvider");
 
     private String madeKey = "";
+
+    IamMatrixTest() {
+        for (int version = KnownVersions.IDENTITIES + 1; version <= KnownVersions.DISK_FAULTS; version++) {
+            group.tell(new ClusterCommand.RaiseClusterVersion(version));
+            group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
+        }
+    }
 
     enum Permitted {
         ROOT,
@@ -136,6 +151,9 @@ class IamMatrixTest extends IamFixture {
                         .replace("$ARN", ARN)
                         .replace("$DOC", EVERYTHING)
                         .replace("$TRUST", TRUST)
+                        .replace(
+                                "$SSH",
+                                "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIP2z7Xetty+CSSwqojVxqXcA2LVyhStM8rmObDE4AtQ1")
                         .replace("$KEY", madeKey))
                 .flatMap(pair -> Stream.of(pair.split("=", 2)))
                 .toArray(String[]::new);

@@ -103,7 +103,8 @@ final class IdentityRowsFormatTest {
                             new Password("h", 1, true, 2, 3, 4),
                             "o",
                             OperatorRole.TENANT_ADMIN,
-                            5))) {
+                            5,
+                            List.of()))) {
                 group.tell(new IdentityCommand.PutEntity(entity));
             }
             AccessKey key = new AccessKey(

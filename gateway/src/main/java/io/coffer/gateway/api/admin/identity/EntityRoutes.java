@@ -42,6 +42,7 @@ final class EntityRoutes {
         InlinePolicyOperations inline = new InlinePolicyOperations(parts, named);
         return Stream.of(
                         users(new UserOperations(parts, named, reach)),
+                        new SshKeyRoutes(parts, named).routes(),
                         groups(new GroupOperations(parts, named)),
                         roles(new RoleOperations(parts, named)),
                         policies(policies),

@@ -17,6 +17,7 @@ import io.coffer.common.metadata.identity.Password;
 import io.coffer.common.metadata.identity.Permissions;
 import io.coffer.common.metadata.identity.PolicyHolder;
 import io.coffer.common.metadata.identity.Role;
+import io.coffer.common.metadata.identity.SshKey;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -24,6 +25,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The users, groups, roles, managed policies or identity providers of all accounts. Each policy and each membership is a separate field. */
@@ -32,6 +34,7 @@ record EntityItems(EntityKind kind, MetadataService metadata, InstantSource cloc
     private static final String INLINE = "inline/";
     private static final String ATTACHED = "attached/";
     private static final String GROUP = "group/";
+    private static final String SSH_KEY = "ssh-key/";
 
     /** A password without its uses, which belong to a site. */
     record Hashed(String hash, long createdMillis, boolean resetRequired) {}
@@ -97,6 +100,9 @@ record EntityItems(EntityKind kind, MetadataService metadata, InstantSource cloc
             case User user ->
                 fields.flag("disabled", !user.enabled())
                         .flags(GROUP, user.groups())
+                        .putAll(
+                                SSH_KEY,
+                                user.sshKeys().stream().collect(Collectors.toMap(SshKey::id, ItemFields::json)))
                         .put("password", user.password() == null ? "" : describe(user.password()))
                         .put("origin", user.origin())
                         .put(
@@ -161,6 +167,9 @@ record EntityItems(EntityKind kind, MetadataService metadata, InstantSource cloc
         for (String field : current.names()) {
             if (!wanted.has(field) && onlyGrants(field, current.get(field))) {
                 revoked.set(field, null);
+            } else if (field.startsWith(SSH_KEY)) {
+                // The same field always holds the same key, so this takes a removal or a change of status.
+                revoked.set(field, wanted.find(field));
             }
         }
         return revoked.flag("disabled", current.has("disabled") || wanted.has("disabled"))
@@ -221,7 +230,10 @@ record EntityItems(EntityKind kind, MetadataService metadata, InstantSource cloc
                                 wanted.has("operator")
                                         ? OperatorRole.valueOf(wanted.get("operator"))
                                         : OperatorRole.NONE,
-                                epoch);
+                                epoch,
+                                wanted.flagsUnder(SSH_KEY).stream()
+                                        .map(key -> wanted.parse(SSH_KEY + key, SshKey.class))
+                                        .toList());
                     case GROUP -> new Group(info, permissions, enabled);
                     case ROLE ->
                         new Role(info, permissions, wanted.get("trust"), (int) wanted.number("max-session"), epoch);

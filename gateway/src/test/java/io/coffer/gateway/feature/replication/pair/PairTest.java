@@ -26,6 +26,7 @@ import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.metadata.identity.Password;
 import io.coffer.common.metadata.identity.Permissions;
 import io.coffer.common.metadata.identity.Role;
+import io.coffer.common.metadata.identity.SshKey;
 import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.feature.delivery.link.LinkBook;
@@ -300,18 +301,23 @@ class PairTest {
 
     @Test
     void aRevocationDoesNotWaitForARefusedChangeOfTheSameUser() throws Exception {
-        a.put(a.user("alice").withPassword(new Password("hash", 1, false, 0, 0, 0)));
+        List<SshKey> keys = List.of(new SshKey("APKA1", "ssh-ed25519 AAAA", "desk", true, 7));
+        a.put(a.user("alice")
+                .withPassword(new Password("hash", 1, false, 0, 0, 0))
+                .withSshKeys(keys));
         a.settle();
+        assertThat(b.user("alice").sshKeys()).isEqualTo(keys);
         a.put(new Group(a.info(ACME, EntityKind.GROUP, "A", "staff")));
         b.put(new Group(b.info(ACME, EntityKind.GROUP, "B", "staff")));
         a.put(a.user("alice").join("AGPAA"));
         a.settle();
 
-        a.put(a.user("alice").withEnabled(false).withPassword(null));
+        a.put(a.user("alice").withEnabled(false).withPassword(null).withSshKeys(List.of()));
         a.settle();
 
         assertThat(b.user("alice").enabled()).isFalse();
         assertThat(b.user("alice").password()).isNull();
+        assertThat(b.user("alice").sshKeys()).isEmpty();
         assertThat(a.problems()).anyMatch(problem -> problem.contains("alice"));
 
         b.tell(new IdentityCommand.DeleteEntity(

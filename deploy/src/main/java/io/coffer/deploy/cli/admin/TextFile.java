@@ -5,15 +5,18 @@ import io.coffer.common.text.SavedText;
 import java.io.File;
 import java.io.IOException;
 
-/** Reads the document of a policy that a command names. The server checks what it says. */
-final class PolicyFile {
+/** Reads a short text that a command names, such as a policy. The server checks its content. */
+final class TextFile {
     /** More than any policy may have. */
     private static final int MAX_BYTES = 48 * 1024;
 
-    private PolicyFile() {}
+    private TextFile() {}
 
-    /** @param name of a file, or {@code -} for standard input */
-    static String read(String name) throws AdminFailure {
+    /**
+     * @param name of a file, or {@code -} for standard input
+     * @param noun names the content in messages
+     */
+    static String read(String name, String noun) throws AdminFailure {
         File file = new File(name).getAbsoluteFile();
         byte[] bytes;
         try {
@@ -21,15 +24,15 @@ final class PolicyFile {
                     ? System.in.readNBytes(MAX_BYTES + 1)
                     : RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_BYTES);
         } catch (IOException e) {
-            throw new AdminFailure("can't read the policy from " + name + ": " + e.getMessage());
+            throw new AdminFailure("can't read the " + noun + " from " + name + ": " + e.getMessage());
         }
         if (bytes.length > MAX_BYTES) {
-            throw new AdminFailure("the policy has more than " + MAX_BYTES + " bytes");
+            throw new AdminFailure("the " + noun + " has more than " + MAX_BYTES + " bytes");
         }
         String text = SavedText.strip(SavedText.decodeLeniently(bytes));
         // An empty text would mean "no policy", which for a key is the opposite of a limit.
         if (text.isEmpty()) {
-            throw new AdminFailure("there is no policy in " + name + ": it is empty");
+            throw new AdminFailure("there is no " + noun + " in " + name + ": it is empty");
         }
         return text;
     }

@@ -1,0 +1,91 @@
+import { Textarea } from "@mantine/core";
+import { useState } from "react";
+import { type Schema, useAdmin } from "../../api/admin";
+import { useSession } from "../../session/useSession";
+import { DataTable } from "../../ui/DataTable";
+import { FormDialog } from "../../ui/Dialog";
+import { Loaded } from "../../ui/Loaded";
+import { Section } from "../../ui/Page";
+import { menuColumn } from "../../ui/RowMenu";
+import { common } from "../../ui/texts";
+import { Time } from "../../ui/values";
+import { addSshKey, removeSshKey } from "../changes";
+import { ConfirmItem } from "../dialogs";
+import { about, type Entity, ROUTES } from "../entity";
+import { Copyable, Enabled, Hint, known, type Open, SectionButton } from "../parts";
+import { t } from "../texts";
+import { submitting } from "../useChanges";
+
+type Key = Schema["ListedSshKey"];
+
+/** The public keys with which a user logs in to SFTP. */
+export function SshKeys({ user, open }: { user: Entity<"user">; open: Open }) {
+  const { may } = useSession();
+  const query = useAdmin("get", `${ROUTES.user}/ssh-keys`, about(user));
+  const add = (close: () => void) => <AddKeyDialog user={user} onClose={close} />;
+  const menu = menuColumn<Key>(
+    (key) => key.fingerprint,
+    (key) => (
+      <ConfirmItem
+        open={open}
+        label={common.delete}
+        title={key.comment || key.id}
+        text={t.removeSshKeyText}
+        change={removeSshKey(user, key.id)}
+        done={t.sshKeyRemoved}
+      />
+    ),
+  );
+  return (
+    <Section
+      title={t.sshKeys}
+      actions={may("AddSshKey") && <SectionButton onClick={() => open(add)}>{t.addSshKey}</SectionButton>}
+    >
+      <Loaded query={query}>
+        {({ items }) =>
+          items.length === 0 ? (
+            <Hint>{t.sftpName(`${user.name}@${user.account}`)}</Hint>
+          ) : (
+            <DataTable
+              label={t.sshKeys}
+              rows={known(items)}
+              rowKey={(key) => key.id}
+              empty={null}
+              columns={[
+                { title: t.fingerprint, cell: (key) => <Copyable>{key.fingerprint}</Copyable> },
+                { title: t.description, cell: (key) => key.comment },
+                { title: t.state, cell: (key) => <Enabled enabled={key.enabled} /> },
+                { title: t.created, cell: (key) => <Time at={key.created} /> },
+                ...(may("DeleteSshKey") ? [menu] : []),
+              ]}
+            />
+          )
+        }
+      </Loaded>
+    </Section>
+  );
+}
+
+function AddKeyDialog({ user, onClose }: { user: Entity<"user">; onClose: () => void }) {
+  const [publicKey, setPublicKey] = useState("");
+  return (
+    <FormDialog
+      title={t.addSshKey}
+      size="lg"
+      submit={common.save}
+      onClose={onClose}
+      {...submitting(addSshKey(user, publicKey))}
+    >
+      <Textarea
+        required
+        data-autofocus
+        rows={5}
+        label={t.publicKey}
+        placeholder="ssh-ed25519 AAAA…"
+        value={publicKey}
+        onChange={(event) => setPublicKey(event.currentTarget.value)}
+      />
+      <Hint>{t.sftpName(`${user.name}@${user.account}`)}</Hint>
+    </FormDialog>
+  );
+}

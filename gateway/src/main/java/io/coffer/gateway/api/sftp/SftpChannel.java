@@ -1,0 +1,106 @@
+package io.coffer.gateway.api.sftp;
+
+import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.access.share.RequestPlaces;
+import io.coffer.gateway.access.share.Turns;
+import io.coffer.gateway.api.bridge.S3Bridge;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.sender.Identity;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import org.apache.sshd.common.util.buffer.Buffer;
+import org.apache.sshd.common.util.buffer.ByteArrayBuffer;
+import org.apache.sshd.server.Environment;
+import org.apache.sshd.server.ExitCallback;
+import org.apache.sshd.server.channel.ChannelSession;
+import org.apache.sshd.server.command.Command;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One SFTP session. It reads the packets of an SSH channel on its own virtual thread, and answers them in order. */
+final class SftpChannel implements Command {
+    private static final Logger LOG = LoggerFactory.getLogger(SftpChannel.class);
+
+    private final S3Bridge bridge;
+    private final S3Bridge.Sender sender;
+    private final RequestPlaces places;
+    private final Turns memory;
+    private InputStream in = InputStream.nullInputStream();
+    private OutputStream out = OutputStream.nullOutputStream();
+    private ExitCallback exit = (_, _, _) -> {};
+
+    SftpChannel(S3Bridge bridge, S3Bridge.Sender sender, RequestPlaces places, Turns memory) {
+        this.bridge = bridge;
+        this.sender = sender;
+        this.places = places;
+        this.memory = memory;
+    }
+
+    @Override
+    public void setInputStream(InputStream stream) {
+        in = stream;
+    }
+
+    @Override
+    public void setOutputStream(OutputStream stream) {
+        out = stream;
+    }
+
+    @Override
+    public void setErrorStream(OutputStream stream) {
+        // Errors travel in packets.
+    }
+
+    @Override
+    public void setExitCallback(ExitCallback callback) {
+        exit = callback;
+    }
+
+    @Override
+    public void start(ChannelSession channel, Environment environment) {
+        Thread.ofVirtual().name("sftp").start(() -> {
+            int code = 1;
+            try {
+                serve();
+            } catch (EOFException e) {
+                code = 0;
+            } catch (IOException | RequestException e) {
+                LOG.debug("the SFTP session of {} broke off", sender.peer().address(), e);
+            } finally {
+                exit.onExit(code);
+            }
+        });
+    }
+
+    private void serve() throws IOException, RequestException {
+        Identity identity = sender.proof().check();
+        try (RequestPlaces.Place _ = places.take(identity, null);
+                SftpFiles files = new SftpFiles(bridge.client(sender), new Upload.Memory(memory, Party.of(identity)))) {
+            SftpProtocol protocol = new SftpProtocol(files);
+            DataInputStream packets = new DataInputStream(in);
+            while (true) {
+                int length = packets.readInt();
+                if (length < 1 || length > SftpProtocol.MAX_PACKET) {
+                    throw new IOException("a packet of " + length + " bytes");
+                }
+                byte[] packet = new byte[length];
+                packets.readFully(packet);
+                Buffer reply = protocol.answer(new ByteArrayBuffer(packet));
+                out.write(ByteBuffer.allocate(Integer.BYTES)
+                        .putInt(reply.available())
+                        .array());
+                out.write(reply.array(), reply.rpos(), reply.available());
+                out.flush();
+            }
+        }
+    }
+
+    @Override
+    public void destroy(ChannelSession channel) throws IOException {
+        in.close();
+    }
+}

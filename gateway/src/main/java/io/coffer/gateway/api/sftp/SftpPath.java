@@ -1,0 +1,30 @@
+package io.coffer.gateway.api.sftp;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * A path whose first folder is a bucket.
+ *
+ * @param bucket empty for the root
+ * @param key empty for the root and for a bucket
+ */
+record SftpPath(String bucket, String key) {
+    /** Relative paths begin at the root, and {@code ..} never leaves it. */
+    static SftpPath parse(String path) {
+        Deque<String> names = new ArrayDeque<>();
+        for (String name : path.split("/", -1)) {
+            if (name.equals("..")) {
+                names.pollLast();
+            } else if (!name.isEmpty() && !name.equals(".")) {
+                names.addLast(name);
+            }
+        }
+        return new SftpPath(names.isEmpty() ? "" : names.removeFirst(), String.join("/", names));
+    }
+
+    @Override
+    public String toString() {
+        return "/" + bucket + (key.isEmpty() ? "" : "/" + key);
+    }
+}

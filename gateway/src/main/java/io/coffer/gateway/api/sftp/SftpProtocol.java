@@ -1,0 +1,267 @@
+package io.coffer.gateway.api.sftp;
+
+import io.coffer.gateway.api.files.FileEntry;
+import io.coffer.gateway.api.files.FileException;
+import io.coffer.gateway.api.files.FileException.Reason;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import org.apache.sshd.common.util.buffer.Buffer;
+import org.apache.sshd.common.util.buffer.BufferException;
+import org.apache.sshd.common.util.buffer.ByteArrayBuffer;
+
+/**
+ * The packets of SFTP version 3, which every client speaks. The library's own subsystem needs a whole {@code java.nio} file system, and closes
+ * the files of a broken connection as if they were complete. Used by one thread.
+ *
+ * @see <a href="https://datatracker.ietf.org/doc/html/draft-ietf-secsh-filexfer-02">SSH File Transfer Protocol</a>
+ */
+record SftpProtocol(SftpFiles files) {
+    static final int MAX_DATA = 255 << 10;
+    static final int MAX_PACKET = MAX_DATA + (2 << 10);
+
+    private static final int INIT = 1;
+    private static final int VERSION = 2;
+    private static final int OPEN = 3;
+    private static final int CLOSE = 4;
+    private static final int READ = 5;
+    private static final int WRITE = 6;
+    private static final int LSTAT = 7;
+    private static final int FSTAT = 8;
+    private static final int SETSTAT = 9;
+    private static final int FSETSTAT = 10;
+    private static final int OPENDIR = 11;
+    private static final int READDIR = 12;
+    private static final int REMOVE = 13;
+    private static final int MKDIR = 14;
+    private static final int RMDIR = 15;
+    private static final int REALPATH = 16;
+    private static final int STAT = 17;
+    private static final int RENAME = 18;
+    private static final int STATUS = 101;
+    private static final int HANDLE = 102;
+    private static final int DATA = 103;
+    private static final int NAME = 104;
+    private static final int ATTRS = 105;
+    private static final int EXTENDED = 200;
+    private static final int EXTENDED_REPLY = 201;
+
+    private static final int OK = 0;
+    private static final int EOF = 1;
+    private static final int NO_SUCH_FILE = 2;
+    private static final int PERMISSION_DENIED = 3;
+    private static final int FAILURE = 4;
+    private static final int BAD_MESSAGE = 5;
+    private static final int UNSUPPORTED = 8;
+
+    private static final int FOR_WRITING = 2;
+    private static final int APPEND = 4;
+    private static final int CREATE = 8;
+    private static final int TRUNCATE = 16;
+    private static final int EXCLUSIVE = 32;
+
+    private static final int HAS_SIZE = 1;
+    private static final int HAS_PERMISSIONS = 4;
+    private static final int HAS_TIMES = 8;
+    private static final int FOLDER_MODE = 0040755;
+    private static final int FILE_MODE = 0100644;
+
+    private static final String POSIX_RENAME = "posix-rename@openssh.com";
+    private static final String LIMITS = "limits@openssh.com";
+    private static final DateTimeFormatter LISTED_TIME =
+            DateTimeFormatter.ofPattern("MMM ppd  yyyy", Locale.ENGLISH).withZone(ZoneOffset.UTC);
+
+    Buffer answer(Buffer request) throws IOException {
+        if (request.available() < 1 + Integer.BYTES) {
+            throw new IOException("a packet without an id");
+        }
+        int type = request.getUByte();
+        int id = request.getInt();
+        try {
+            return answer(type, id, request);
+        } catch (FileException e) {
+            return status(id, codeOf(e.reason()), String.valueOf(e.getMessage()));
+        } catch (BufferException e) {
+            return status(id, BAD_MESSAGE, "The request is incomplete.");
+        }
+    }
+
+    private Buffer answer(int type, int id, Buffer in) throws FileException {
+        switch (type) {
+            case INIT -> {
+                Buffer out = reply(VERSION, 3);
+                List.of(POSIX_RENAME, "1", LIMITS, "1").forEach(out::putString);
+                return out;
+            }
+            case OPEN -> {
+                return handle(id, open(path(in), in.getInt()));
+            }
+            case OPENDIR -> {
+                return handle(id, files.openFolder(path(in)));
+            }
+            case READ -> {
+                return data(id, files.read(in.getString(), offset(in), Math.clamp(in.getUInt(), 0, MAX_DATA)));
+            }
+            case READDIR -> {
+                return names(id, files.nextEntries(in.getString()));
+            }
+            case REALPATH -> {
+                return names(id, List.of(FileEntry.ofFolder(path(in).toString())));
+            }
+            case STAT, LSTAT -> {
+                return attributes(reply(ATTRS, id), files.describe(path(in)));
+            }
+            case FSTAT -> {
+                return attributes(reply(ATTRS, id), files.describe(in.getString()));
+            }
+            case EXTENDED -> {
+                return extended(id, in);
+            }
+            case WRITE -> files.write(in.getString(), offset(in), in.getBytes());
+            case CLOSE -> files.close(in.getString());
+            case SETSTAT -> {
+                SftpPath path = path(in);
+                if (setsSize(in)) {
+                    files.truncate(path, offset(in));
+                }
+            }
+            case FSETSTAT -> {
+                String handle = in.getString();
+                if (setsSize(in)) {
+                    files.truncate(handle, offset(in));
+                }
+            }
+            case REMOVE -> files.removeFile(path(in));
+            case MKDIR -> files.makeFolder(path(in));
+            case RMDIR -> files.removeFolder(path(in));
+            case RENAME -> files.rename(path(in), path(in), false);
+            default -> throw new FileException(Reason.UNSUPPORTED, "A bucket has no links or locks.");
+        }
+        return status(id, OK, "");
+    }
+
+    private String open(SftpPath path, int flags) throws FileException {
+        return (flags & FOR_WRITING) == 0
+                ? files.openForReading(path)
+                : files.openForWriting(
+                        path,
+                        new Upload.Mode(
+                                (flags & CREATE) != 0,
+                                (flags & EXCLUSIVE) != 0,
+                                (flags & TRUNCATE) != 0,
+                                (flags & APPEND) != 0));
+    }
+
+    private Buffer extended(int id, Buffer in) throws FileException {
+        return switch (in.getString()) {
+            case POSIX_RENAME -> {
+                files.rename(path(in), path(in), true);
+                yield status(id, OK, "");
+            }
+            case LIMITS -> {
+                Buffer out = reply(EXTENDED_REPLY, id);
+                IntStream.of(MAX_PACKET, MAX_DATA, MAX_DATA, SftpFiles.MAX_HANDLES)
+                        .forEach(out::putLong);
+                yield out;
+            }
+            default -> throw new FileException(Reason.UNSUPPORTED, "This extension is not offered.");
+        };
+    }
+
+    /** Owners, permissions and times are accepted and ignored, because many clients fail an upload otherwise. */
+    private static boolean setsSize(Buffer in) {
+        return (in.getInt() & HAS_SIZE) != 0;
+    }
+
+    private static SftpPath path(Buffer in) throws FileException {
+        try {
+            return SftpPath.parse(StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(in.getBytes()))
+                    .toString());
+        } catch (CharacterCodingException e) {
+            throw new FileException(Reason.INVALID_NAME, "A name must be in UTF-8.");
+        }
+    }
+
+    private static long offset(Buffer in) {
+        long offset = in.getLong();
+        // No file is that large, and sums with a length stay positive.
+        return offset < 0 ? Long.MAX_VALUE / 2 : Math.min(offset, Long.MAX_VALUE / 2);
+    }
+
+    private static int codeOf(Reason reason) {
+        return switch (reason) {
+            case NOT_FOUND -> NO_SUCH_FILE;
+            case DENIED -> PERMISSION_DENIED;
+            case UNSUPPORTED -> UNSUPPORTED;
+            default -> FAILURE;
+        };
+    }
+
+    private static Buffer reply(int type, int id) {
+        Buffer out = new ByteArrayBuffer();
+        out.putByte((byte) type);
+        out.putInt(id);
+        return out;
+    }
+
+    private static Buffer status(int id, int code, String message) {
+        Buffer out = reply(STATUS, id);
+        out.putInt(code);
+        out.putString(message);
+        out.putString("en");
+        return out;
+    }
+
+    private static Buffer handle(int id, String handle) {
+        Buffer out = reply(HANDLE, id);
+        out.putString(handle);
+        return out;
+    }
+
+    private static Buffer data(int id, byte[] bytes) {
+        if (bytes.length == 0) {
+            return status(id, EOF, "");
+        }
+        Buffer out = reply(DATA, id);
+        out.ensureCapacity(Integer.BYTES + bytes.length, size -> size);
+        out.putBytes(bytes);
+        return out;
+    }
+
+    private static Buffer names(int id, List<FileEntry> entries) {
+        if (entries.isEmpty()) {
+            return status(id, EOF, "");
+        }
+        Buffer out = reply(NAME, id);
+        out.putInt(entries.size());
+        for (FileEntry entry : entries) {
+            out.putString(entry.name());
+            out.putString(String.format(
+                    Locale.ROOT,
+                    "%s    1 coffer   coffer   %12d %s %s",
+                    entry.folder() ? "drwxr-xr-x" : "-rw-r--r--",
+                    entry.size(),
+                    LISTED_TIME.format(entry.modified()),
+                    entry.name()));
+            attributes(out, entry);
+        }
+        return out;
+    }
+
+    private static Buffer attributes(Buffer out, FileEntry entry) {
+        out.putInt(HAS_SIZE | HAS_PERMISSIONS | HAS_TIMES);
+        out.putLong(entry.size());
+        out.putInt(entry.folder() ? FOLDER_MODE : FILE_MODE);
+        out.putUInt(entry.modified().getEpochSecond());
+        out.putUInt(entry.modified().getEpochSecond());
+        return out;
+    }
+}

@@ -1,0 +1,126 @@
+package io.coffer.gateway.api.sftp;
+
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
+import io.coffer.common.unit.MemoryBudget;
+import io.coffer.gateway.access.identity.SshKeys;
+import io.coffer.gateway.access.request.RequestIds;
+import io.coffer.gateway.access.share.Turns;
+import io.coffer.gateway.api.bridge.S3Bridge;
+import io.coffer.gateway.core.audit.AuditLog;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.security.KeyPair;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.apache.sshd.common.cipher.BuiltinCiphers;
+import org.apache.sshd.common.compression.BuiltinCompressions;
+import org.apache.sshd.common.file.nonefs.NoneFileSystemFactory;
+import org.apache.sshd.common.io.nio2.Nio2ServiceFactoryFactory;
+import org.apache.sshd.common.keyprovider.KeyPairProvider;
+import org.apache.sshd.common.mac.BuiltinMacs;
+import org.apache.sshd.common.signature.BuiltinSignatures;
+import org.apache.sshd.common.util.threads.NoCloseExecutor;
+import org.apache.sshd.core.CoreModuleProperties;
+import org.apache.sshd.server.SshServer;
+import org.apache.sshd.server.auth.password.UserAuthPasswordFactory;
+import org.apache.sshd.server.auth.pubkey.UserAuthPublicKeyFactory;
+import org.apache.sshd.server.channel.ChannelSession;
+import org.apache.sshd.server.channel.ChannelSessionFactory;
+import org.apache.sshd.server.command.Command;
+import org.apache.sshd.server.forward.RejectAllForwardingFilter;
+import org.apache.sshd.server.subsystem.SubsystemFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** An SSH server that offers SFTP and nothing else: no shell, no commands, no forwarding and no local file. Thread-safe. */
+public final class SftpServer implements AutoCloseable, Measured {
+    private static final Logger LOG = LoggerFactory.getLogger(SftpServer.class);
+
+    /** Connections and their sessions together, within the standard memory budget. */
+    private static final int PLACES = 256;
+
+    private static final Duration LOGIN_TIME = Duration.ofMinutes(1);
+    private static final Duration IDLE_TIME = Duration.ofMinutes(10);
+
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final SshServer ssh = SshServer.setUpDefaultServer();
+    private final MetricSet metrics = new MetricSet();
+
+    /** The dependencies of the server. */
+    public record Parts(S3Bridge bridge, SftpLogins logins, RequestIds ids, AuditLog audit) {}
+
+    /** Opens the port. */
+    public SftpServer(InetSocketAddress address, List<KeyPair> hostKeys, Parts parts) throws IOException {
+        SshConnections connections = new SshConnections(parts, (int) MemoryBudget.PROCESS.buffers(PLACES));
+        Turns memory = Upload.memory();
+        metrics.include(connections);
+        metrics.include(memory, "queue", "sftp_uploads");
+        ssh.setHost(address.getHostString());
+        ssh.setPort(address.getPort());
+        ssh.setKeyPairProvider(KeyPairProvider.wrap(hostKeys));
+        // Logins wait for the metadata and for hashes, which would stall the library's few threads.
+        ssh.setIoServiceFactoryFactory(new Nio2ServiceFactoryFactory(() -> new NoCloseExecutor(threads)));
+        ssh.addSessionListener(connections);
+        ssh.setUserAuthFactories(List.of(UserAuthPublicKeyFactory.INSTANCE, UserAuthPasswordFactory.INSTANCE));
+        ssh.setPasswordAuthenticator(connections::checkPassword);
+        ssh.setPublickeyAuthenticator(connections::checkKey);
+        ssh.setChannelFactories(List.of(ChannelSessionFactory.INSTANCE));
+        ssh.setForwardingFilter(RejectAllForwardingFilter.INSTANCE);
+        ssh.setFileSystemFactory(NoneFileSystemFactory.INSTANCE);
+        ssh.setSubsystemFactories(List.of(new SubsystemFactory() {
+            @Override
+            public String getName() {
+                return "sftp";
+            }
+
+            @Override
+            public Command createSubsystem(ChannelSession channel) {
+                return new SftpChannel(
+                        parts.bridge(), connections.senderOf(channel.getSession()), connections.places(), memory);
+            }
+        }));
+        restrict(ssh);
+        ssh.start();
+        hostKeys.forEach(pair -> LOG.info("SFTP has the host key {}", SshKeys.textOf(pair.getPublic())));
+    }
+
+    /** Clients take their own first choice of cipher, and the library's ChaCha20 is much slower than the processor's AES. */
+    private static void restrict(SshServer ssh) {
+        ssh.setCipherFactories(List.of(
+                BuiltinCiphers.aes128gcm,
+                BuiltinCiphers.aes256gcm,
+                BuiltinCiphers.aes128ctr,
+                BuiltinCiphers.aes256ctr));
+        ssh.setMacFactories(List.of(
+                BuiltinMacs.hmacsha256etm, BuiltinMacs.hmacsha512etm, BuiltinMacs.hmacsha256, BuiltinMacs.hmacsha512));
+        ssh.setSignatureFactories(ssh.getSignatureFactories().stream()
+                .filter(signature -> !signature.equals(BuiltinSignatures.rsa))
+                .toList());
+        ssh.setCompressionFactories(List.of(BuiltinCompressions.none));
+        CoreModuleProperties.SERVER_IDENTIFICATION.set(ssh, "Coffer");
+        CoreModuleProperties.AUTH_TIMEOUT.set(ssh, LOGIN_TIME);
+        CoreModuleProperties.IDLE_TIMEOUT.set(ssh, IDLE_TIME);
+        CoreModuleProperties.WAIT_FOR_SPACE_TIMEOUT.set(ssh, IDLE_TIME);
+        CoreModuleProperties.MAX_CONCURRENT_CHANNELS.set(ssh, 10);
+        CoreModuleProperties.TCP_NODELAY.set(ssh, true);
+        CoreModuleProperties.SOCKET_BACKLOG.set(ssh, 128);
+    }
+
+    public InetSocketAddress address() {
+        return (InetSocketAddress) ssh.getBoundAddresses().iterator().next();
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return metrics;
+    }
+
+    /** Ends all connections. Files that were not closed are discarded. */
+    @Override
+    public void close() throws IOException {
+        ssh.stop(true);
+    }
+}

@@ -1,0 +1,344 @@
+package io.coffer.gateway.api.sftp;
+
+import static io.coffer.gateway.api.files.FileException.translate;
+
+import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.checksum.Checksummer;
+import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.access.share.Turns;
+import io.coffer.gateway.api.files.FileEntry;
+import io.coffer.gateway.api.files.FileException;
+import io.coffer.gateway.api.files.FileException.Reason;
+import io.coffer.gateway.core.error.RequestException;
+import java.io.ByteArrayInputStream;
+import java.io.SequenceInputStream;
+import java.net.URLConnection;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+
+/**
+ * Streams a file from its start to its end into an object, which appears when the file is closed. Writes may come slightly out of order. The bytes
+ * that a client does not write are taken from the existing file, so appending and resuming work. After one failure nothing is stored. Used by one
+ * thread.
+ */
+final class Upload implements SftpFiles.Handle {
+    private static final Logger LOG = LoggerFactory.getLogger(Upload.class);
+
+    /** Parts grow by this size after every thousand. */
+    private static final int PART_BYTES = 6 << 20;
+
+    private static final int MAX_PARTS = 10_000;
+
+    /** The most bytes that may wait for earlier ones. */
+    private static final int MAX_EARLY_BYTES = 4 << 20;
+
+    /** About the heap that a piece takes besides its bytes. */
+    private static final int PIECE_OVERHEAD = 96;
+
+    private final S3Client s3;
+    private final SftpPath path;
+    private final Mode mode;
+    private final Memory memory;
+    private final @Nullable Download base;
+    private final List<byte[]> pieces = new ArrayList<>();
+    private final TreeMap<Long, byte[]> early = new TreeMap<>();
+    private final List<CompletedPart> parts = new ArrayList<>();
+    private @Nullable String uploadId;
+    private @Nullable FileException failure;
+    private boolean changed;
+    private long size;
+
+    /** The length of the part of the existing file that was not cut off. */
+    private long baseSize;
+
+    /** The bytes before this offset are final. */
+    private long position;
+
+    private long partBytes;
+    private long earlyBytes;
+    private long counted;
+
+    /** The flags with which a file was opened. */
+    record Mode(boolean create, boolean exclusive, boolean truncate, boolean append) {}
+
+    /** The heap that the uploads of one session hold. Beyond a small amount it is taken in turns, so that further uploads wait. */
+    static final class Memory {
+        private static final int FREE_BYTES = 1 << 20;
+        private static final int TURN_BYTES = 8 << 20;
+
+        private final Turns turns;
+        private final Party party;
+        private final Deque<Turns.Turn> held = new ArrayDeque<>();
+        private long bytes;
+
+        Memory(Turns turns, Party party) {
+            this.turns = turns;
+            this.party = party;
+        }
+
+        private void change(long difference) throws FileException {
+            bytes += difference;
+            long needed = Math.ceilDiv(Math.max(0, bytes - FREE_BYTES), TURN_BYTES);
+            try {
+                while (difference > 0 && held.size() < needed) {
+                    held.add(turns.enter(party));
+                }
+            } catch (RequestException e) {
+                throw new FileException(Reason.FAILED, "Too many uploads are under way. Try again later.");
+            }
+            release(0);
+        }
+
+        private void release(long count) {
+            bytes -= count;
+            while (held.size() > Math.ceilDiv(Math.max(0, bytes - FREE_BYTES), TURN_BYTES)) {
+                held.remove().close();
+            }
+        }
+    }
+
+    /** The turns of all sessions, which together have a quarter of the heap. */
+    static Turns memory() {
+        int places = Math.clamp(Runtime.getRuntime().maxMemory() / 4 / Memory.TURN_BYTES, 4, 1024);
+        return new Turns("SFTP uploads", new Turns.Limits(places, places * 3 / 4, 1024, Duration.ofMinutes(5)));
+    }
+
+    /** @param existing null if the file is new, or if its writer may not see it */
+    Upload(S3Client s3, SftpPath path, Mode mode, @Nullable FileEntry existing, Memory memory) {
+        this.s3 = s3;
+        this.path = path;
+        this.mode = mode;
+        this.memory = memory;
+        this.base = existing == null || mode.truncate() ? null : new Download(s3, path, existing);
+        this.baseSize = base == null ? 0 : base.describe().size();
+        this.size = baseSize;
+        this.changed = base == null;
+    }
+
+    SftpPath path() {
+        return path;
+    }
+
+    void write(long requested, byte[] bytes) throws FileException {
+        step(() -> {
+            long offset = mode.append() ? size : requested;
+            if (bytes.length == 0) {
+                return;
+            }
+            if (offset < position || early.putIfAbsent(offset, bytes) != null) {
+                throw outOfOrder();
+            }
+            changed = true;
+            size = Math.max(size, offset + bytes.length);
+            earlyBytes += bytes.length + PIECE_OVERHEAD;
+            advance(MAX_EARLY_BYTES);
+        });
+    }
+
+    /** Some clients announce the final size first, and others cut off the rest of the old file last. */
+    void truncate(long wanted) throws FileException {
+        step(() -> {
+            if (wanted
+                    < (early.isEmpty()
+                            ? position
+                            : early.lastKey() + early.lastEntry().getValue().length)) {
+                throw outOfOrder();
+            }
+            changed |= wanted != size;
+            size = wanted;
+            baseSize = Math.min(baseSize, wanted);
+        });
+    }
+
+    void commit() throws FileException {
+        step(() -> {
+            if (!changed) {
+                return;
+            }
+            advance(0);
+            copyUpTo(size);
+            // Only a client that has asked to replace the whole file may overwrite a version that it has not seen.
+            String ifMatch = base == null ? null : base.describe().etag();
+            String ifNoneMatch = base == null && (mode.exclusive() || !mode.truncate()) ? "*" : null;
+            if (uploadId == null) {
+                translate(() -> s3.putObject(
+                        object -> object.bucket(path.bucket())
+                                .key(path.key())
+                                .contentType(contentType())
+                                .ifMatch(ifMatch)
+                                .ifNoneMatch(ifNoneMatch)
+                                .contentMD5(md5()),
+                        body()));
+                return;
+            }
+            if (partBytes > 0) {
+                sendPart();
+            }
+            translate(() -> s3.completeMultipartUpload(upload -> upload.bucket(path.bucket())
+                    .key(path.key())
+                    .uploadId(uploadId)
+                    .multipartUpload(all -> all.parts(parts))
+                    .ifMatch(ifMatch)
+                    .ifNoneMatch(ifNoneMatch)));
+            uploadId = null;
+        });
+    }
+
+    /** Takes the pieces that are next in order, and further ones while more than {@code mayWait} bytes wait. */
+    private void advance(int mayWait) throws FileException {
+        while (!early.isEmpty() && (early.firstKey() <= position || earlyBytes > mayWait)) {
+            Map.Entry<Long, byte[]> next = early.pollFirstEntry();
+            earlyBytes -= next.getValue().length + PIECE_OVERHEAD;
+            if (next.getKey() < position) {
+                throw outOfOrder();
+            }
+            copyUpTo(next.getKey());
+            take(next.getValue());
+        }
+        count();
+    }
+
+    private void copyUpTo(long offset) throws FileException {
+        while (position < offset) {
+            if (base == null || offset > baseSize) {
+                throw outOfOrder();
+            }
+            take(base.read(position, (int) Math.min(offset - position, SftpProtocol.MAX_DATA)));
+        }
+    }
+
+    private void take(byte[] bytes) throws FileException {
+        int last = pieces.size() - 1;
+        if (last >= 0 && pieces.get(last).length < 10 * PIECE_OVERHEAD) {
+            // Tiny writes would otherwise take many times their size.
+            pieces.set(
+                    last,
+                    ByteBuffer.allocate(pieces.get(last).length + bytes.length)
+                            .put(pieces.get(last))
+                            .put(bytes)
+                            .array());
+        } else {
+            pieces.add(bytes);
+        }
+        position += bytes.length;
+        partBytes += bytes.length;
+        if (partBytes >= (long) PART_BYTES * (1 + parts.size() / 1000)) {
+            sendPart();
+        }
+        count();
+    }
+
+    private void count() throws FileException {
+        long before = counted;
+        counted = partBytes + earlyBytes;
+        memory.change(counted - before);
+    }
+
+    private void sendPart() throws FileException {
+        if (parts.size() == MAX_PARTS) {
+            throw new FileException(Reason.TOO_LARGE, "The file is too large for SFTP.");
+        }
+        if (uploadId == null) {
+            uploadId = translate(() -> s3.createMultipartUpload(upload ->
+                            upload.bucket(path.bucket()).key(path.key()).contentType(contentType())))
+                    .uploadId();
+        }
+        int number = parts.size() + 1;
+        String etag = translate(() -> s3.uploadPart(
+                        part -> part.bucket(path.bucket())
+                                .key(path.key())
+                                .uploadId(uploadId)
+                                .partNumber(number)
+                                .contentMD5(md5()),
+                        body()))
+                .eTag();
+        parts.add(CompletedPart.builder().partNumber(number).eTag(etag).build());
+        pieces.clear();
+        partBytes = 0;
+    }
+
+    private RequestBody body() {
+        return RequestBody.fromContentProvider(
+                () -> new SequenceInputStream(Collections.enumeration(
+                        pieces.stream().map(ByteArrayInputStream::new).toList())),
+                partBytes,
+                contentType());
+    }
+
+    /** A bucket with a default retention refuses uploads without a digest. */
+    private String md5() {
+        Checksummer sum = ChecksumAlgorithm.MD5.newChecksummer();
+        pieces.forEach(piece -> sum.update(ByteBuffer.wrap(piece)));
+        return Base64.getEncoder().encodeToString(sum.digest());
+    }
+
+    private String contentType() {
+        return Objects.requireNonNullElse(
+                URLConnection.guessContentTypeFromName(path.key()), "application/octet-stream");
+    }
+
+    private interface Step {
+        void run() throws FileException;
+    }
+
+    private void step(Step step) throws FileException {
+        if (failure == null) {
+            try {
+                step.run();
+                return;
+            } catch (FileException e) {
+                failure = e;
+                discard();
+            }
+        }
+        throw Objects.requireNonNull(failure);
+    }
+
+    private static FileException outOfOrder() {
+        return new FileException(
+                Reason.UNSUPPORTED, "A file must be written once, from its start to its end, and without holes.");
+    }
+
+    @Override
+    public FileEntry describe() {
+        return new FileEntry(
+                "", false, size, base == null ? Instant.EPOCH : base.describe().modified(), "");
+    }
+
+    @Override
+    public void discard() {
+        pieces.clear();
+        early.clear();
+        memory.release(counted);
+        counted = 0;
+        if (base != null) {
+            base.discard();
+        }
+        String unfinished = uploadId;
+        uploadId = null;
+        if (unfinished != null) {
+            try {
+                translate(() -> s3.abortMultipartUpload(
+                        upload -> upload.bucket(path.bucket()).key(path.key()).uploadId(unfinished)));
+            } catch (FileException e) {
+                LOG.debug("the unfinished upload of {} stays until it expires", path, e);
+            }
+        }
+    }
+}

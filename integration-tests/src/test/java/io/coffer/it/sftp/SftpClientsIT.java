@@ -1,0 +1,133 @@
+package io.coffer.it.sftp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.coffer.common.suite.Suite;
+import io.coffer.it.OwnStore;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** OpenSSH's sftp and scp, rclone and restic. */
+@OwnStore
+@Tag(Suite.COUNTERPARTS)
+class SftpClientsIT {
+    @TempDir
+    static Path directory;
+
+    private static SftpStore store;
+
+    final String bucket = store.root.newBucket();
+
+    @BeforeAll
+    static void start() throws Exception {
+        assumeTrue(
+                Stream.of("sftp", "rclone", "restic").allMatch(name -> Files.isExecutable(Path.of("/usr/bin", name))),
+                "needs openssh-client, rclone and restic");
+        store = new SftpStore(directory);
+        store.admin("user", "create", "ann");
+        store.admin("policy", "attach", "readwrite", "--user", "ann");
+        shell("""
+                ssh-keygen -q -t ed25519 -N '' -f key
+                ssh-keygen -q -t rsa -N '' -f rsa
+                mkdir -p 'tree/sub dir' tree/empty
+                head -c 20000000 /dev/urandom > tree/large
+                echo grüße > 'tree/sub dir/ü +%%.txt'
+                touch tree/nothing
+                printf 'Host store\\nHostName 127.0.0.1\\nPort %d\\nUser ann\\nIdentitiesOnly yes\\nIdentityFile key\\n' > config
+                printf 'BatchMode yes\\nUserKnownHostsFile known\\nStrictHostKeyChecking accept-new\\n' >> config
+                """.formatted(store.port));
+        store.admin("ssh-key", "add", "ann", directory.resolve("key.pub").toString());
+        store.admin("ssh-key", "add", "ann", directory.resolve("rsa.pub").toString());
+    }
+
+    @AfterAll
+    static void stop() {
+        if (store != null) {
+            store.close();
+        }
+    }
+
+    private static String shell(String script) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder("timeout", "120", "bash", "-ec", script)
+                .directory(directory.toFile())
+                .redirectErrorStream(true);
+        builder.environment().putAll(Map.of("HOME", directory.toString(), "LC_ALL", "C.UTF-8"));
+        Process process = builder.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
+    }
+
+    @Test
+    void openSshCopiesResumesAndRenames() throws Exception {
+        String output = shell("""
+                head -c 9000000 tree/large > half
+                sftp -F config -b - store <<END
+                cd BUCKET
+                put -rp tree
+                rename tree moved
+                put half resumed
+                reput tree/large resumed
+                get -r moved back
+                get resumed
+                ls -l moved
+                END
+                diff -r tree back
+                cmp tree/large resumed
+                scp -s -F config half store:BUCKET/resumed
+                scp -s -F config store:BUCKET/resumed shorter
+                cmp half shorter
+                """.replace("BUCKET", bucket));
+
+        assertThat(output).containsPattern("-rw-r--r-- .* 20000000 .* large");
+        assertThat(directory.resolve("known")).content().contains("ssh-ed25519");
+    }
+
+    @Test
+    void thereIsNoShellAndNoForwarding() throws Exception {
+        assertThat(shell("""
+                for request in 'store id' store '-W 127.0.0.1:%d store' '-N -o ExitOnForwardFailure=yes -R 0:127.0.0.1:%<d store'; do
+                  if ssh -F config $request < /dev/null; then exit 1; fi
+                done
+                """.formatted(store.port)))
+                .contains(
+                        "exec request failed", "shell request failed", "open failed", "remote port forwarding failed");
+    }
+
+    @Test
+    void rcloneSynchronisesATree() throws Exception {
+        shell("""
+                export RCLONE_SFTP_HOST=127.0.0.1 RCLONE_SFTP_PORT=%d RCLONE_SFTP_USER=ann RCLONE_SFTP_KEY_FILE=rsa RCLONE_RETRIES=1
+                export RCLONE_SFTP_SHELL_TYPE=none RCLONE_SFTP_SET_MODTIME=false RCLONE_LOW_LEVEL_RETRIES=1
+                rclone sync tree :sftp:BUCKET/tree
+                rclone check --download tree :sftp:BUCKET/tree
+                rclone purge :sftp:BUCKET/tree
+                """.formatted(store.port).replace("BUCKET", bucket));
+
+        assertThat(store.root.s3().listObjectsV2(list -> list.bucket(bucket)).keyCount())
+                .isZero();
+    }
+
+    @Test
+    void resticBacksUpAndRestores() throws Exception {
+        assertThat(shell("""
+                export RESTIC_PASSWORD=secret RESTIC_REPOSITORY=sftp:store:/BUCKET/repository
+                run() { restic -o sftp.command='ssh -F config store -s sftp' "$@"; }
+                run init
+                run backup tree
+                run restore latest --target restored
+                diff -r tree restored/tree
+                run check --read-data
+                """.replace("BUCKET", bucket))).contains("no errors were found");
+    }
+}
