@@ -117,8 +117,12 @@ final class SimulatedChunks implements OwnChunks {
             wantedBytes = 0;
         }
 
+        /** Like a real disk, it forgets the refused chunk once it has had room for it. */
         boolean isFull() {
-            return full || capacity - usedBytes() < wantedBytes;
+            if (capacity - usedBytes() >= wantedBytes) {
+                wantedBytes = 0;
+            }
+            return full || wantedBytes > 0;
         }
 
         boolean admit(long length) {
