@@ -144,7 +144,7 @@ class EveryProtocolIT {
         return admin(server, "audit", "search", "--principal", "user/ann", "--outcome", "refused")
                 .valueStream()
                 .filter(record -> record.toString().contains("QuotaExceeded"))
-                .map(record -> record.path("interface").asString() + " "
+                .map(record -> record.path("api").asString() + " "
                         + record.path("target").asString().replace("/" + bucket + "/", ""))
                 .toList();
     }
