@@ -84,7 +84,8 @@ public final class S3Clients {
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
-                .overrideConfiguration(client ->
-                        client.defaultProfileFile(ProfileFile.aggregator().build()));
+                .overrideConfiguration(client -> client.defaultProfileFile(
+                                ProfileFile.aggregator().build())
+                        .addExecutionInterceptor(new LateRenames()));
     }
 }
