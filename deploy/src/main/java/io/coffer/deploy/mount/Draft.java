@@ -151,6 +151,7 @@ final class Draft implements AutoCloseable {
                 .bucket(base.folders().bucket())
                 .key(base.key())
                 .ifMatch(replaced)
+                .contentMD5(spool.md5(start, size))
                 .overrideConfiguration(Calls.timeFor(size - start));
         if (start > 0) {
             request.writeOffsetBytes(start);

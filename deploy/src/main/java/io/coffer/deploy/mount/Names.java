@@ -56,6 +56,7 @@ final class Names {
                                     put -> put.bucket(folders.bucket())
                                             .key(path)
                                             .contentType(ContentTypes.of(path))
+                                            .contentMD5(Folders.EMPTY_MD5)
                                             .ifNoneMatch("*"),
                                     RequestBody.empty()))
                     .eTag();

@@ -68,6 +68,7 @@ final class PartUpload {
                                         .key(key())
                                         .uploadId(upload.id())
                                         .partNumber(part + 1)
+                                        .contentMD5(spool.md5(start, end))
                                         .overrideConfiguration(Calls.timeFor(end - start)),
                                 spool.body(start, end))
                         .eTag());

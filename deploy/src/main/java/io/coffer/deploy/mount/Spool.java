@@ -1,19 +1,25 @@
 package io.coffer.deploy.mount;
 
+import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.checksum.Checksummer;
 import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.files.FileException.Reason;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Base64;
 import java.util.UUID;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /** A sparse local file without a name, which therefore ends with the process. Everything that was not written reads as zeros. Thread-safe. */
 final class Spool implements AutoCloseable {
+    private static final int PIECE_BYTES = 1 << 16;
+
     private final FileChannel channel;
 
     Spool(Path directory) throws IOException {
@@ -50,10 +56,27 @@ final class Spool implements AutoCloseable {
         channel.truncate(size);
     }
 
+    /** The Content-MD5 of a range. Over HTTPS no signature covers a body, and a bucket with a default retention then demands a digest. */
+    String md5(long start, long end) {
+        Checksummer sum = ChecksumAlgorithm.MD5.newChecksummer();
+        ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
+        try {
+            for (long at = start; at < end; at += PIECE_BYTES) {
+                read(at, piece.clear().limit((int) Math.min(PIECE_BYTES, end - at)));
+                sum.update(piece.flip());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Base64.getEncoder().encodeToString(sum.digest());
+    }
+
     /** A range as the body of a request, which the SDK may read several times. */
     RequestBody body(long start, long end) {
         return RequestBody.fromContentProvider(
-                () -> new BufferedInputStream(new Slice(start, end), 1 << 16), end - start, "application/octet-stream");
+                () -> new BufferedInputStream(new Slice(start, end), PIECE_BYTES),
+                end - start,
+                "application/octet-stream");
     }
 
     @Override

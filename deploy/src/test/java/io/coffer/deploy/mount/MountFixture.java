@@ -12,7 +12,10 @@ import io.coffer.gateway.api.files.FileEntry;
 import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.files.FileException.Reason;
 import io.coffer.gateway.api.files.Folders;
+import io.coffer.gateway.core.outbound.S3Clients;
+import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,8 +30,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.ExecutableHttpRequest;
+import software.amazon.awssdk.http.HttpExecuteRequest;
+import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.services.s3.DelegatingS3Client;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Request;
@@ -113,6 +120,36 @@ final class MountFixture implements AutoCloseable {
     void restart(String identity, boolean readOnly) throws IOException {
         table.close();
         open(new Export(export.name(), identity, export.folders(), export.prefix(), readOnly));
+    }
+
+    /** Starts again with a client that behaves as it does over HTTPS, where it signs no bodies. */
+    void restartWithoutSignedBodies(CofferServer store) throws IOException {
+        SdkHttpClient plain = S3Clients.unguardedConnections(Trust.ofFile("")).build();
+        SdkHttpClient withoutTls = new SdkHttpClient() {
+            @Override
+            public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
+                return plain.prepareRequest(HttpExecuteRequest.builder()
+                        .request(request.httpRequest().toBuilder()
+                                .protocol("http")
+                                .build())
+                        .contentStreamProvider(request.contentStreamProvider().orElse(null))
+                        .build());
+            }
+
+            @Override
+            public void close() {
+                plain.close();
+            }
+        };
+        S3Client client = S3Clients.builder(
+                        withoutTls,
+                        URI.create(store.s3().toString().replace("http:", "https:")),
+                        "us-east-1",
+                        AwsBasicCredentials.create(ACCESS_KEY, SECRET_KEY))
+                .forcePathStyle(true)
+                .build();
+        table.close();
+        open(new Export(export.name(), export.identity(), new Folders(client, bucket), export.prefix(), false));
     }
 
     void pass(Duration time) {

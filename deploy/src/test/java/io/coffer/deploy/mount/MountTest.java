@@ -68,6 +68,31 @@ final class MountTest {
         m.contents.write(file, start, ByteBuffer.wrap(bytes, start, end - start));
     }
 
+    @Test
+    void filesAreStoredUnderADefaultRetentionOverHttps() throws IOException {
+        m.s3.putBucketVersioning(put -> put.bucket(m.bucket).versioningConfiguration(on -> on.status("Enabled")));
+        m.s3.putObjectLockConfiguration(put -> put.bucket(m.bucket)
+                .objectLockConfiguration(lock -> lock.objectLockEnabled("Enabled")
+                        .rule(rule -> rule.defaultRetention(
+                                retention -> retention.mode("GOVERNANCE").days(1)))));
+        m.restartWithoutSignedBodies(store);
+
+        Node small = create(m.top, "small");
+        m.write(small, 0, "one");
+        m.contents.commit(small);
+        m.write(small, 3, " two");
+        m.contents.commit(small);
+        Node large = m.names
+                .create(m.names.makeFolder(m.top, "folder"), "large", true)
+                .file();
+        byte[] bytes = MountFixture.noise(PART + 1);
+        write(large, bytes, 0, bytes.length);
+        m.contents.commit(large);
+
+        assertThat(m.get("small")).isEqualTo("one two");
+        assertStored("folder/large", bytes);
+    }
+
     private void assertStored(String path, byte[] bytes) {
         assertThat(Arrays.mismatch(m.bytes(path), bytes))
                 .as("the first wrong byte")

@@ -36,6 +36,9 @@ public record Folders(S3Client s3, String bucket) {
     /** A folder is renamed key by key while its client waits, so larger ones are refused. */
     public static final int MAX_RENAMED_KEYS = 10_000;
 
+    /** The Content-MD5 of no bytes. A bucket with a default retention refuses uploads without a digest. */
+    public static final String EMPTY_MD5 = "1B2M2Y8AsgTpgAmY7PhCfg==";
+
     private static final int CONCURRENT_RENAMES = 16;
 
     /**
@@ -109,7 +112,8 @@ public record Folders(S3Client s3, String bucket) {
         if (find(path).isPresent()) {
             throw exists();
         }
-        translate(() -> s3.putObject(marker -> marker.bucket(bucket).key(prefixOf(path)), RequestBody.empty()));
+        translate(() -> s3.putObject(
+                marker -> marker.bucket(bucket).key(prefixOf(path)).contentMD5(EMPTY_MD5), RequestBody.empty()));
     }
 
     /** Removes an empty folder. One without a marker has vanished with its last file, so a missing folder is no error. */

@@ -92,6 +92,20 @@ class FoldersTest {
     }
 
     @Test
+    void aFolderIsMadeUnderADefaultRetention() throws FileException {
+        s3.createBucket(bucket -> bucket.bucket("locked").objectLockEnabledForBucket(true));
+        s3.putObjectLockConfiguration(put -> put.bucket("locked")
+                .objectLockConfiguration(lock -> lock.objectLockEnabled("Enabled")
+                        .rule(rule -> rule.defaultRetention(
+                                retention -> retention.mode("GOVERNANCE").days(1)))));
+        Folders locked = new Folders(s3, "locked");
+
+        locked.makeFolder("new");
+
+        assertThat(locked.isFolder("new")).isTrue();
+    }
+
+    @Test
     void aRenameReplacesAFileOnlyIfAsked() throws FileException {
         put("draft ü+", "report");
         refused(Reason.EXISTS, () -> folders.rename("draft ü+", "report", false));
