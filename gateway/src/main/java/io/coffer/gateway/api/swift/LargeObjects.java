@@ -69,6 +69,10 @@ final class LargeObjects {
 
     Content content(Call call, Account account, Address address, Bucket bucket, ObjectVersion version)
             throws RequestException {
+        if (call.client().link() && Manifest.isReplica(version)) {
+            throw new RequestException(RequestError.ACCESS_DENIED)
+                    .because("a link does not join the segments of a replica");
+        }
         return switch (Objects.requireNonNull(Manifest.of(version))) {
             case Manifest.Static(long size, String etag) ->
                 new Content(

@@ -22,7 +22,17 @@ sealed interface Manifest {
     /** Null for an ordinary object. */
     static @Nullable Manifest of(ObjectVersion version) {
         String mark = version.attributes().headers().get(ContentHeaders.SWIFT_MANIFEST);
-        return mark == null ? null : decode(mark);
+        return mark == null
+                ? null
+                : decode(isReplica(version) ? mark.substring(ContentHeaders.REPLICATED_MANIFEST.length()) : mark);
+    }
+
+    /** Whether the mark came by replication, and so proves nothing about its writer. */
+    static boolean isReplica(ObjectVersion version) {
+        return version.attributes()
+                .headers()
+                .getOrDefault(ContentHeaders.SWIFT_MANIFEST, "")
+                .startsWith(ContentHeaders.REPLICATED_MANIFEST);
     }
 
     static @Nullable Manifest decode(String mark) {

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -170,11 +171,12 @@ final class ObjectWrites {
         boolean ofManifest = call.parameter(Manifest.PARAMETER).equals("get");
         String etag;
         if (manifest != null && !ofManifest) {
-            etag = copyContent(call, to, large.content(call, fromAccount, from, bucket, source));
+            etag = copyContent(call, to, large.content(call, fromAccount, from, bucket, source), null);
         } else if (manifest instanceof Manifest.Static) {
             etag = putStatic(call, to, StaticManifests.asSent(manifests.read(call, bucket, source)), "");
         } else if (manifest != null) {
-            etag = run(call, write(call, to).sending(new byte[0]), to, manifest).etag();
+            Segment own = new Segment(bucket, source.key(), source.etag(), 0, source.size());
+            etag = copyContent(call, to, new LargeObjects.Content(own.length(), own.etag(), List.of(own)), manifest);
         } else {
             S3Call copy = write(call, to)
                     .header(CopySource.HEADER, UriEncoding.path("/" + bucket.qualifiedName() + "/" + from.object()))
@@ -198,10 +200,11 @@ final class ObjectWrites {
         created(call, etag, headers);
     }
 
-    private String copyContent(Call call, Destination to, LargeObjects.Content content) throws RequestException {
+    private String copyContent(Call call, Destination to, LargeObjects.Content content, @Nullable Manifest manifest)
+            throws RequestException {
         SegmentsBody body = new SegmentsBody(call, content);
         try {
-            return run(call, write(call, to).sending(body, body), to, null).etag();
+            return run(call, write(call, to).sending(body, body), to, manifest).etag();
         } catch (RequestException e) {
             throw body.failure().orElse(e);
         }

@@ -21,6 +21,9 @@ public final class ContentHeaders {
     /** The stored name that marks the manifest of one of Swift's large objects. S3 clients can neither see nor send it. */
     public static final String SWIFT_MANIFEST = "swift-manifest";
 
+    /** Begins the mark of a replica, whose sender has not shown that it may read the segments here. */
+    public static final String REPLICATED_MANIFEST = "replica ";
+
     /** The stored name that says that an ETag is an MD5 despite a managed key. S3 clients can neither see nor send it. */
     public static final String SWIFT_MD5 = "swift-md5";
 
@@ -120,9 +123,23 @@ public final class ContentHeaders {
         return new ObjectAttributes(stored, source.userMetadata(), source.tags(), request.lock(), request.acl());
     }
 
-    /** The attributes of a copy under another name, which is no manifest: its writer need not be allowed to read the segments. */
-    public static ObjectAttributes withoutManifest(ObjectAttributes attributes) {
+    /**
+     * Gives a copy the manifest mark of its source, whose bytes it has.
+     *
+     * @param ontoItself false for a copy under another name, which is no manifest: its writer need not be allowed to read the segments
+     */
+    public static ObjectAttributes withManifestOf(ObjectAttributes source, ObjectAttributes copy, boolean ontoItself) {
+        Map<String, String> stored = new HashMap<>(copy.headers());
+        stored.compute(
+                SWIFT_MANIFEST, (name, _) -> ontoItself ? source.headers().get(name) : null);
+        return copy.withHeaders(stored);
+    }
+
+    /** The attributes of a version's replica. */
+    public static ObjectAttributes ofReplica(ObjectAttributes attributes) {
         Map<String, String> stored = new HashMap<>(attributes.headers());
-        return stored.remove(SWIFT_MANIFEST) == null ? attributes : attributes.withHeaders(stored);
+        stored.computeIfPresent(
+                SWIFT_MANIFEST, (_, mark) -> mark.startsWith(REPLICATED_MANIFEST) ? mark : REPLICATED_MANIFEST + mark);
+        return attributes.withHeaders(stored);
     }
 }

@@ -2,13 +2,23 @@ package io.coffer.gateway.api.swift;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.access.identity.AccessKeys;
 import io.coffer.gateway.api.admin.route.Sender;
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +57,61 @@ class SharingTest extends SwiftFixture {
         assertThat(s3.ok("GET", "/box/content", "").text()).isEqualTo("abcdefg");
         team.put("/box/manifest?multipart-manifest=get", "", "X-Copy-From", object);
         assertThat(team.header("/box/manifest", "Etag")).isEqualTo(etag);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/box/dynamic", "/box/static"})
+    void aLargeObjectOutlastsAChangeOfItsMetadataThroughS3(String object) {
+        s3.ok(
+                "PUT",
+                object,
+                "",
+                "x-amz-copy-source",
+                object,
+                "x-amz-metadata-directive",
+                "REPLACE",
+                "x-amz-meta-a",
+                "1");
+
+        assertThat(team.get(object)).isEqualTo("abcdefg");
+    }
+
+    @Test
+    void theCopyOfADynamicManifestHasItsOwnBytes() {
+        team.put("/parts/big/3", "hi", "X-Object-Manifest", "parts/big/");
+
+        team.put("/parts/big/3?multipart-manifest=get", "", "X-Copy-From", "/parts/big/3");
+
+        assertThat(team.get("/parts/big/3")).isEqualTo("abcdefghi");
+    }
+
+    @Test
+    void aReplicatedManifestIsJoinedButNotForALinkUntilItIsWrittenHere() {
+        Bucket box = store.metadata.bucket("box");
+        Partition partition = box.partitions().getFirst();
+        store.metadata.tell(
+                partition.group(),
+                new ObjectCommand.PutObject(
+                        MetadataService.ref(box, partition),
+                        "replica",
+                        box.owner(),
+                        Texts.md5(""),
+                        0,
+                        null,
+                        ContentHeaders.ofReplica(new ObjectAttributes(
+                                Map.of(ContentHeaders.SWIFT_MANIFEST, "dynamic parts/big/"), Map.of())),
+                        new Payload.Inline(ByteBuffer.allocate(0)),
+                        WriteCondition.NONE,
+                        box.versioning()));
+        team.expect(204, "POST", "", "", "X-Account-Meta-Temp-Url-Key", "key");
+        team.expect(202, "POST", "/box/replica", "", "X-Object-Meta-A", "1");
+        String download = link(team, "GET", "/box/replica", "key");
+
+        assertThat(team.get("/box/replica")).isEqualTo("abcdefg");
+        visitor.expect(403, "GET", download, "");
+
+        team.put("/box/replica?multipart-manifest=get", "", "X-Copy-From", "/box/replica");
+        assertThat(visitor.get(download)).isEqualTo("abcdefg");
     }
 
     @Test

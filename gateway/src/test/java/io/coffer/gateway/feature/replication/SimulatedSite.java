@@ -258,6 +258,10 @@ final class SimulatedSite implements AutoCloseable {
 
     /** Returns the sequence of the new version. */
     long put(String key, String content) throws IOException, RequestException {
+        return put(key, content, ObjectAttributes.EMPTY);
+    }
+
+    long put(String key, String content, ObjectAttributes attributes) throws IOException, RequestException {
         byte[] bytes = content.getBytes(StandardCharsets.UTF_8);
         return site.objects()
                 .put(
@@ -265,7 +269,7 @@ final class SimulatedSite implements AutoCloseable {
                                 bucket(),
                                 key,
                                 OWNER,
-                                ObjectAttributes.EMPTY,
+                                attributes,
                                 site.encryption().none(),
                                 WriteCondition.NONE,
                                 Switches.DEFAULT),

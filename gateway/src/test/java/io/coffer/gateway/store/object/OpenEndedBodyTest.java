@@ -16,15 +16,17 @@ class OpenEndedBodyTest extends CompressionFixture {
 
     @ParameterizedTest
     @CsvSource({
-        "2000,false",
-        "131072,false",
-        "131073,false",
-        "131073,true",
-        "393216,true",
-        "4500001,false",
-        "4500001,true"
+        "2000,false,false",
+        "131072,false,false",
+        "131073,false,false",
+        "131073,true,false",
+        "131073,true,true",
+        "393216,true,true",
+        "4500001,false,false",
+        "4500001,true,false",
+        "4500001,true,true"
     })
-    void allBytesAreStoredInGrowingStretches(int length, boolean transformed) throws Exception {
+    void allBytesAreStoredInGrowingStretches(int length, boolean sealed, boolean compressed) throws Exception {
         byte[] bytes = text(length);
         ByteArrayOutputStream hashed = new ByteArrayOutputStream();
         try (StoredBody stored = writer("ec-4+2", 1 << 20)
@@ -33,13 +35,13 @@ class OpenEndedBodyTest extends CompressionFixture {
                         "k",
                         boundedBy(-1, bytes),
                         piece -> hashed.writeBytes(bytes(piece)),
-                        transformed ? sealer() : null,
-                        transformed)) {
+                        sealed ? sealer() : null,
+                        compressed)) {
             List<ExtentSlice> slices = ((Payload.Extents) stored.payload()).slices();
             assertThat(stored.size()).isEqualTo(length);
             assertThat(slices.size()).isEqualTo(length > 32 * AHEAD ? 34 : Math.ceilDiv(length, AHEAD));
             assertSame(hashed.toByteArray(), bytes, 0, length);
-            assertSame(read(slices, 0, length, transformed ? keys() : null), bytes, 0, length);
+            assertSame(read(slices, 0, length, sealed ? keys() : null), bytes, 0, length);
         }
     }
 

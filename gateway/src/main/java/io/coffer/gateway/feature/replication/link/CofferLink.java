@@ -13,6 +13,7 @@ import io.coffer.common.metadata.replica.ReplicationRule;
 import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.header.StorageClasses;
 import io.coffer.gateway.feature.replication.transfer.Attempts;
 import io.coffer.gateway.feature.replication.transfer.Lanes;
@@ -285,7 +286,8 @@ public record CofferLink(Site site, Bucket bucket, ReplicationDestination destin
             return "its size, ETag, parts or checksum differ";
         }
         if (!ours.userMetadata().equals(theirs.userMetadata())
-                || !withoutClass(ours).equals(withoutClass(theirs))) {
+                || !withoutClass(ContentHeaders.ofReplica(ours))
+                        .equals(withoutClass(ContentHeaders.ofReplica(theirs)))) {
             return "its metadata differ";
         }
         if (ours.encryption() != null

@@ -91,7 +91,12 @@ record ForeignUpload(
         ObjectAttributes attributes = version.attributes();
         Map<String, String> headers =
                 new HashMap<>(ClassMark.NONE.onto(attributes, "").headers());
-        headers.keySet().removeAll(Set.of("content-type", AppendableObjects.TYPE));
+        headers.keySet()
+                .removeAll(Set.of(
+                        "content-type",
+                        AppendableObjects.TYPE,
+                        ContentHeaders.SWIFT_MANIFEST,
+                        ContentHeaders.SWIFT_MD5));
         Map<String, String> metadata = new HashMap<>(attributes.userMetadata());
         metadata.put(ForeignBucket.ORIGIN, origin());
         metadata.replaceAll((_, value) -> UserMetadata.encode(value));

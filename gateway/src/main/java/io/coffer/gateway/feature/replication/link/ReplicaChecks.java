@@ -19,11 +19,9 @@ import io.coffer.gateway.core.header.UserMetadata;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -110,11 +108,11 @@ public final class ReplicaChecks {
         UserMetadata.checkSize(attributes.userMetadata());
         Headers.Builder lines = new Headers.Builder();
         attributes.headers().forEach(lines::add);
-        Map<String, String> storable = new HashMap<>(ContentHeaders.stored(lines.build()));
-        Optional.ofNullable(attributes.headers().get(AppendableObjects.TYPE))
-                .ifPresent(type -> storable.put(AppendableObjects.TYPE, type));
+        Set<String> storable =
+                new HashSet<>(ContentHeaders.stored(lines.build()).keySet());
+        storable.addAll(List.of(AppendableObjects.TYPE, ContentHeaders.SWIFT_MANIFEST, ContentHeaders.SWIFT_MD5));
         String text = String.join("", attributes.headers().values());
-        boolean wellFormed = storable.keySet().containsAll(attributes.headers().keySet())
+        boolean wellFormed = storable.containsAll(attributes.headers().keySet())
                 && text.length() <= MAX_HEADER_CHARS
                 && text.chars().allMatch(c -> c == '\t' || (c >= ' ' && c != 0x7f && c <= 0xff))
                 && attributes.userMetadata().keySet().stream()

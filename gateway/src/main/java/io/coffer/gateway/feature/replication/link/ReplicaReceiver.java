@@ -17,6 +17,7 @@ import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.object.IncomingBody;
 import io.coffer.gateway.store.object.NewObject;
@@ -84,7 +85,10 @@ public record ReplicaReceiver(Site site) {
                 && (sender == null || ReplicaChecks.mayGrant(site.access(), sender, bucket, given));
         return given.with(
                 bucket.owner(),
-                site.classes().assign(bucket, given.attributes().withAcl(grants ? acl : null)),
+                site.classes()
+                        .assign(
+                                bucket,
+                                ContentHeaders.ofReplica(given.attributes()).withAcl(grants ? acl : null)),
                 Provenance.of(Provenance.Source.COFFER, given.provenance().foreignId())
                         .with(new Provenance.Stamps(stamps.tags(), stamps.hold(), grants ? stamps.acl() : 0)));
     }

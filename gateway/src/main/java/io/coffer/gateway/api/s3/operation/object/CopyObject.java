@@ -150,7 +150,8 @@ public final class CopyObject implements Operation {
                 bucket,
                 request.key(),
                 change.written().owner(),
-                classes.assign(bucket, ontoItself ? attributes : ContentHeaders.withoutManifest(attributes)),
+                classes.assign(
+                        bucket, ContentHeaders.withManifestOf(source.version().attributes(), attributes, ontoItself)),
                 encrypted.chosen(),
                 change.condition(),
                 request.switches());
