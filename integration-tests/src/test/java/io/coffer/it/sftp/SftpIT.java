@@ -234,6 +234,8 @@ class SftpIT {
             assertThatThrownBy(() -> sftp.open(path, OpenMode.Read)).as(path).isInstanceOf(IOException.class);
         }
         assertThatThrownBy(() -> sftp.mkdir("/" + bucket)).hasMessageContaining("exists");
+        assertThatThrownBy(() -> sftp.mkdir("/My_Photos")).hasMessageContaining("uppercase");
+        assertThatThrownBy(() -> sftp.write(bucket + "/" + "ä".repeat(513))).hasMessageContaining("at most 1024 bytes");
         assertThatThrownBy(() -> sftp.rmdir("/")).isInstanceOf(IOException.class);
         assertThatThrownBy(() -> sftp.open("/file", OpenMode.Write, OpenMode.Create))
                 .hasMessageContaining("only buckets");

@@ -44,7 +44,7 @@ final class SshKeyCommand extends Noun {
             mixinStandardHelpOptions = true)
     int remove(
             @Parameters(paramLabel = "USER") String user,
-            @Parameters(paramLabel = "ID") String id,
+            @Parameters(paramLabel = "ID", description = "The key's id, which 'ssh-key list' shows.") String id,
             @Mixin AccountOption account)
             throws AdminFailure {
         return tell("DELETE", account.path("users", user, "ssh-keys", id));

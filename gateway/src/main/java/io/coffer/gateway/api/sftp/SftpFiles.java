@@ -205,7 +205,13 @@ final class SftpFiles implements AutoCloseable {
             if (exists(path)) {
                 throw new FileException(Reason.EXISTS, "This bucket exists.");
             }
-            translate(() -> s3.createBucket(bucket -> bucket.bucket(path.bucket())));
+            try {
+                translate(() -> s3.createBucket(bucket -> bucket.bucket(path.bucket())));
+            } catch (IllegalArgumentException e) {
+                // The SDK checks the name before it sends the request.
+                throw new FileException(
+                        Reason.INVALID_NAME, "A folder at the top is a bucket. " + e.getMessage() + ".");
+            }
         } else {
             folders(path).makeFolder(path.key());
         }

@@ -3,6 +3,7 @@ package io.coffer.gateway.api.sftp;
 import io.coffer.gateway.api.files.FileEntry;
 import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.files.FileException.Reason;
+import io.coffer.gateway.core.header.Keys;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -181,10 +182,15 @@ record SftpProtocol(SftpFiles files) {
 
     private static SftpPath path(Buffer in) throws FileException {
         try {
-            return SftpPath.parse(StandardCharsets.UTF_8
+            SftpPath path = SftpPath.parse(StandardCharsets.UTF_8
                     .newDecoder()
                     .decode(ByteBuffer.wrap(in.getBytes()))
                     .toString());
+            if (path.key().getBytes(StandardCharsets.UTF_8).length > Keys.MAX_BYTES) {
+                throw new FileException(
+                        Reason.INVALID_NAME, "A path within a bucket has at most " + Keys.MAX_BYTES + " bytes.");
+            }
+            return path;
         } catch (CharacterCodingException e) {
             throw new FileException(Reason.INVALID_NAME, "A name must be in UTF-8.");
         }

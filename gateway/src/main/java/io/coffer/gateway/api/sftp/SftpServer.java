@@ -84,7 +84,10 @@ public final class SftpServer implements AutoCloseable, Measured {
         }));
         restrict(ssh);
         ssh.start();
-        hostKeys.forEach(pair -> LOG.info("SFTP has the host key {}", SshKeys.textOf(pair.getPublic())));
+        for (KeyPair pair : hostKeys) {
+            String key = SshKeys.textOf(pair.getPublic());
+            LOG.info("SFTP has the host key {} with the fingerprint {}", key, SshKeys.fingerprint(key));
+        }
     }
 
     /** Clients take their own first choice of cipher, and the library's ChaCha20 is much slower than the processor's AES. */
