@@ -55,6 +55,14 @@ final class Failures {
             case BUCKET_NOT_EMPTY -> "There was a conflict when trying to complete your request.";
             default -> String.valueOf(refusal.getMessage());
         };
+        if (status == 400 || status == 413) {
+            // Swift explains these in plain text too, and its command shows only the first 60 characters.
+            call.reply(
+                    status,
+                    headers.add("Content-Type", "text/plain; charset=utf-8").build(),
+                    message);
+            return;
+        }
         call.reply(
                 status,
                 headers.build(),

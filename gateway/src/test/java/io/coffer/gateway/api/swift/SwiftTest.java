@@ -57,7 +57,10 @@ class SwiftTest extends SwiftFixture {
 
         team.expect(422, "PUT", "/photos/b", "damaged", "Etag", Texts.md5("whole"));
         team.expect(412, "PUT", "/photos/b", "again", "If-None-Match", "*");
-        team.expect(400, "PUT", "/photos/b", "brief", "X-Delete-After", "60");
+        assertThat(team.expect(400, "PUT", "/photos/b", "brief", "X-Delete-After", "60")
+                        .text())
+                .as("the swift command shows only the first 60 characters")
+                .startsWith("Objects do not expire");
         team.expect(409, "DELETE", "/photos", "");
         team.expect(204, "DELETE", "/photos/b", "");
         team.expect(404, "DELETE", "/photos/b", "");
