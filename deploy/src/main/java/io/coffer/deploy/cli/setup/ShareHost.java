@@ -129,7 +129,12 @@ final class ShareHost {
                         "server", daemon.program + " takes no connections: see 'journalctl -u coffer-share'");
             }
         }
-        DataSize space = DataSize.ofBytes(state.path().toFile().getUsableSpace());
+        // The first start creates the directory.
+        Path existing = state.path();
+        while (!Files.exists(existing)) {
+            existing = existing.resolve("..").normalize();
+        }
+        DataSize space = DataSize.ofBytes(existing.toFile().getUsableSpace());
         String room = state.path() + " has " + space.rounded() + " free for the files that are being written";
         if (space.compareTo(MIN_SPOOL) < 0) {
             dialogue.warn("space", room + ", and should have " + MIN_SPOOL);

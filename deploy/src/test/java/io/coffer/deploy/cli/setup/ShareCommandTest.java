@@ -183,6 +183,14 @@ final class ShareCommandTest {
     }
 
     @Test
+    void theFreeSpaceIsKnownBeforeTheFirstStart() {
+        assertThat(add("scans", "--smb-user", "alice")).startsWith("0 ");
+        assertThat(run("check", "--state", root + "/not/yet"))
+                .contains(" free for ")
+                .doesNotContain("has 0 B free");
+    }
+
+    @Test
     void aServiceThatDoesNotStartShowsItsLog() {
         failing = "systemctl restart";
         assertThat(add("scans", "--smb-user", "alice")).startsWith("1 ").contains("output of journalctl");
