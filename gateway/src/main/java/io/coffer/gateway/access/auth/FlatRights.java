@@ -26,6 +26,11 @@ public final class FlatRights implements CredentialSource {
         return isFlat(who, switches) ? rights.withGranted(BuiltInPolicies.fullAccessToS3()) : rights;
     }
 
+    /** The same for a sender. */
+    public static Identity.Signed of(Identity.Signed sender, SwitchSource switches) throws RequestException {
+        return sender.withRights(of(sender.principal(), sender.rights(), switches));
+    }
+
     private static boolean isFlat(Principal who, SwitchSource switches) throws RequestException {
         return who instanceof Principal.User user
                 && switches.ofAccount(user.account()).get(Switch.IAM_MODE) == Choices.IamMode.FLAT;

@@ -20,7 +20,7 @@ import java.util.Optional;
 
 /** Keeps the users and groups that stand for people of a directory, a provider or a certificate authority. Thread-safe. */
 final class FederatedUsers {
-    private static final String PATH = "/federated/";
+    static final String PATH = "/federated/";
 
     private final Identities identities;
     private final Entities entities;

@@ -205,7 +205,20 @@ public final class KeystoneLogins implements Measured {
         return sender.rights().policies(Match.Source.IDENTITY).contains(Granted.MEMBER);
     }
 
-    /** The same user with the rights of such a role. */
+    /** Whether it is a member to which no policy or boundary of this cluster applies, so that no other member may do more in the project. */
+    public static boolean isUnlimitedMember(Identity sender) {
+        return isMember(sender)
+                && sender.rights().policies(Match.Source.BOUNDARY).isEmpty()
+                && List.of(Granted.MEMBER, Granted.GUEST)
+                        .containsAll(sender.rights().policies(Match.Source.IDENTITY));
+    }
+
+    /** Whether it is a user of the cloud, whose rights come from its roles and never from a profile. */
+    public boolean isUser(Identity.Signed sender) {
+        return isProject(sender.account().name()) && sender.principal().arn().contains(":user" + FederatedUsers.PATH);
+    }
+
+    /** The same user with the rights of a member. */
     public static Identity.Signed asMember(Identity.Signed user) {
         return user.withRights(user.rights().withGranted(Granted.MEMBER));
     }

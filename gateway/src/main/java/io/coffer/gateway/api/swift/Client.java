@@ -25,9 +25,9 @@ record Client(Identity identity, boolean link, @Nullable BucketId only) {
         return identity instanceof Identity.Signed signed && signed.accountId().equals(account.id());
     }
 
-    /** Whether it is the account's root without limits, or a member of its project. */
+    /** Whether it is the account's root or a member of its project, and has no limits. */
     boolean owns(Account account) {
-        return isOf(account) && (identity.rights().isUnlimited() || KeystoneLogins.isMember(identity));
+        return isOf(account) && (identity.rights().isUnlimited() || KeystoneLogins.isUnlimitedMember(identity));
     }
 
     /** AccessDenied unless it belongs to the account. */

@@ -5,7 +5,9 @@ import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Documents;
+import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.BucketNames;
@@ -18,6 +20,7 @@ import io.coffer.gateway.store.object.BucketLister;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Creates, lists, changes and deletes containers. Thread-safe. */
@@ -56,15 +59,17 @@ final class ContainerOperations {
         }
         read.relay((request, _) -> {
             Bucket bucket = Objects.requireNonNull(request.authorizedBucket());
-            Usage usage = Usage.of(bucket, parts.bucketService());
             Headers.Builder headers = new Headers.Builder()
-                    .add("X-Container-Object-Count", Long.toString(usage.objects()))
-                    .add("X-Container-Bytes-Used", Long.toString(usage.bytes()))
                     .add("X-Timestamp", Texts.timestamp(bucket.createdMillis()))
                     .add("Last-Modified", Texts.date(bucket.createdMillis()))
                     .add("X-Storage-Policy", POLICY)
                     .add("X-Coffer-Bucket", bucket.name());
-            stored.of(bucket).write("X-Container-Meta-", call, account, headers);
+            if (mayListAll(request, bucket)) {
+                Usage usage = Usage.of(bucket, parts.bucketService());
+                headers.add("X-Container-Object-Count", Long.toString(usage.objects()))
+                        .add("X-Container-Bytes-Used", Long.toString(usage.bytes()));
+                stored.of(bucket).write("X-Container-Meta-", call, account, headers);
+            }
             if (call.client().isOf(account)) {
                 acls.write(request, bucket, headers);
             }
@@ -74,6 +79,13 @@ final class ContainerOperations {
             }
             return listing.response("container", address.container(), headers);
         });
+    }
+
+    /** A sender who may list only a folder gets no more of the container than a HEAD would tell it. */
+    private boolean mayListAll(Request request, Bucket bucket) throws RequestException {
+        Request head = request.standingFor(List.of(), Headers.EMPTY);
+        return parts.access().ask(new AccessQuestion(head, Set.of("s3:ListBucket"), head.target(), bucket, null))
+                != null;
     }
 
     /** Clients take a short page for the last one, so this reads on until the page is full. */

@@ -24,14 +24,13 @@ record LinkKey(String secret, Lineage setter, boolean member) {
         return new LinkKey(secret, setter.standing().lineage(), KeystoneLogins.isMember(setter));
     }
 
-    /** Reading a key gives the setter's rights, so only those who have them anyway see it. The members of a project are equals. */
+    /** Reading a key gives the setter's rights, so only those who have them anyway see it. */
     boolean isShownTo(Identity viewer) {
-        return viewer instanceof Identity.Signed signed
-                && signed.accountId().equals(setter.account())
-                && (signed.rights().isUnlimited()
-                        || (member
-                                ? KeystoneLogins.isMember(signed)
-                                : signed.standing().lineage().equals(setter)));
+        if (!(viewer instanceof Identity.Signed signed) || !signed.accountId().equals(setter.account())) {
+            return false;
+        }
+        boolean own = signed.standing().lineage().equals(setter) && (!member || KeystoneLogins.isMember(signed));
+        return own || signed.rights().isUnlimited() || (member && KeystoneLogins.isUnlimitedMember(signed));
     }
 
     String seal(Sealer sealer) {

@@ -60,6 +60,10 @@ final class S3Call implements DelegatingExchange {
         this.body = nothing;
         this.transfer = nothing;
         passing("User-Agent", "Referer", "Origin", "traceparent");
+        if (call.client().link()) {
+            // Policies and logs take a request with this parameter for a presigned link.
+            parameter("X-Amz-Algorithm", "AWS4-HMAC-SHA256");
+        }
     }
 
     /** A request for the list of buckets, or for a bucket that does not exist yet. */

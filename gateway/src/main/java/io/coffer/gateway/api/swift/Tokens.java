@@ -152,10 +152,13 @@ final class Tokens {
                 .orElseThrow(
                         () -> unauthorized(
                                 "the user or access key that has set the key of the link is disabled or gone, or has a new secret"));
-        return key.member() ? KeystoneLogins.asMember(setter) : underProfile(setter);
+        if (key.member()) {
+            return KeystoneLogins.asMember(setter);
+        }
+        return cloud.isUser(setter) ? setter : underProfile(setter);
     }
 
     private Identity.Signed underProfile(Identity.Signed holder) throws RequestException {
-        return holder.withRights(FlatRights.of(holder.principal(), holder.rights(), identities.switches()));
+        return FlatRights.of(holder, identities.switches());
     }
 }

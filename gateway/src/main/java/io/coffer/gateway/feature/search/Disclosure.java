@@ -11,6 +11,7 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.http.Headers;
 import java.util.HashMap;
 import java.util.List;
@@ -80,6 +81,7 @@ public record Disclosure(Permissions permissions) {
         boolean tags = !all.tags().isEmpty() && allows(READ_TAGS, version, versionId);
         boolean head = !Search.hidesMetadata(all) && allows(READ, version, versionId);
         Map<String, String> headers = new HashMap<>(all.headers());
+        headers.keySet().removeAll(Set.of(ContentHeaders.SWIFT_MANIFEST, ContentHeaders.SWIFT_MD5));
         headers.keySet().removeIf(name -> !name.equals(STORAGE_CLASS) && (!head || name.startsWith("x-")));
         ObjectAttributes shown = new ObjectAttributes(headers, head ? all.userMetadata() : Map.of())
                 .withTags(tags ? all.tags() : Map.of());

@@ -6,12 +6,18 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.MemoryGateways;
 import io.coffer.gateway.access.federation.DirectorySettings;
 import io.coffer.gateway.access.federation.FederationSettings;
 import io.coffer.gateway.access.federation.KeystoneSettings;
 import io.coffer.gateway.access.federation.Sources;
+import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.api.admin.route.Sender;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.switches.Choices;
+import io.coffer.gateway.core.switches.Switch;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -127,6 +133,49 @@ class CloudKeystoneTest extends SwiftFixture {
         reading.expect(403, "DELETE", "/volumebackups/o", "");
         user(RED, "dora", "guest").expect(403, "GET", "/volumebackups/o", "");
         user("", "ann", "admin").at(ann).expect(401, "GET", "", "");
+    }
+
+    private void givePolicy(String name, String statement) throws RequestException {
+        Identities identities = store.gateway.identities();
+        Account project = identities.tenants().findAccount(RED).orElseThrow();
+        String document = ("{'Version':'2012-10-17','Statement':" + statement + "}").replace('\'', '"');
+        identities
+                .entities()
+                .change(
+                        Caller.GATEWAY,
+                        identities.entities().require(User.class, project.id(), name),
+                        user -> user.withPermissions(user.permissions().withInline("own", document)));
+        store.pass(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void aMemberWhomAPolicyLimitsDoesNotSeeTheKeysOfOthers() throws Exception {
+        Sender ann = user(RED, "ann", "member");
+        Sender carl = user(RED, "carl", "member");
+        carl.put("/box", "");
+        ann.put("/box/o", "secret");
+        ann.expect(204, "POST", "", "", "X-Account-Meta-Temp-Url-Key", "of ann");
+        carl.expect(204, "POST", "", "", "X-Account-Meta-Temp-Url-Key-2", "of carl");
+        givePolicy("carl", "{'Effect':'Deny','Action':'s3:GetObject','Resource':'*'}");
+
+        carl.expect(403, "GET", "/box/o", "");
+        assertThat(carl.header("", "X-Account-Meta-Temp-Url-Key")).isNull();
+        assertThat(carl.header("", "X-Account-Meta-Temp-Url-Key-2")).isEqualTo("of carl");
+        carl.expect(403, "PUT", "/box/mine", "", "X-Object-Manifest", "future/");
+    }
+
+    @Test
+    void aFlatProfileGivesTheLinksOfAGuestNoMoreThanItsToken() throws Exception {
+        Sender ann = user(RED, "ann", "member");
+        Sender dora = user(RED, "dora", "guest");
+        ann.put("/box", "");
+        ann.put("/box/o", "secret");
+        store.set("box", Switch.IAM_MODE, Choices.IamMode.FLAT);
+        dora.expect(403, "GET", "/box/o", "");
+        givePolicy("dora", "{'Effect':'Allow','Action':'s3:PutBucketTagging','Resource':'*'}");
+        dora.expect(204, "POST", "/box", "", "X-Container-Meta-Temp-Url-Key", "key");
+
+        visitor.at(ann).expect(403, "GET", link(ann, "GET", "/box/o", "key"), "");
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.access.identity.AccessKeys;
 import io.coffer.gateway.api.admin.route.Sender;
+import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.switches.Choices;
@@ -221,6 +222,50 @@ class SharingTest extends SwiftFixture {
         store.gateway.accounts().deleteKey(key.key().accessKey());
         store.pass(Duration.ofSeconds(2));
         visitor.expect(401, "GET", link(team, "GET", "/box/plain", "limited"), "");
+    }
+
+    @Test
+    void aPolicyAgainstPresignedLinksAlsoStopsTemporaryLinks() {
+        team.expect(204, "POST", "", "", "X-Account-Meta-Temp-Url-Key", "key");
+        s3.ok(
+                "PUT",
+                "/parts?policy",
+                ("{'Version':'2012-10-17','Statement':{'Effect':'Deny','Principal':'*','Action':'s3:*','Resource':'arn:aws:s3:::parts/*',"
+                                + "'Condition':{'StringEquals':{'s3:authType':'REST-QUERY-STRING'}}}}")
+                        .replace('\'', '"'));
+
+        visitor.expect(403, "GET", link(team, "GET", "/parts/big/1", "key"), "");
+        visitor.expect(403, "PUT", link(team, "PUT", "/parts/big/1", "key"), "x");
+        visitor.expect(403, "GET", link(team, "GET", "/box/static", "key"), "");
+        assertThat(team.get("/box/static")).isEqualTo("abcdefg");
+        visitor.put(link(team, "PUT", "/box/new", "key"), "x");
+        visitor.expect(202, "POST", link(team, "POST", "/box/new", "key"), "");
+        visitor.expect(204, "DELETE", link(team, "DELETE", "/box/new", "key"), "");
+    }
+
+    @Test
+    void whoMayListOnlyAFolderLearnsNothingOfTheWholeContainer() throws Exception {
+        team.expect(204, "POST", "/box", "", "X-Container-Meta-Note", "private");
+        Sender confined = signIn(
+                s3.account,
+                "{'Version':'2012-10-17','Statement':{'Effect':'Allow','Action':'s3:ListBucket','Resource':'arn:aws:s3:::box',"
+                        + "'Condition':{'StringLike':{'s3:prefix':'p*'}}}}");
+
+        confined.expect(403, "HEAD", "/box", "");
+        FakeExchange listing = confined.expect(200, "GET", "/box?prefix=p", "");
+        assertThat(listing.text()).isEqualTo("plain\n");
+        for (String header : List.of("X-Container-Meta-Note", "X-Container-Object-Count", "X-Container-Bytes-Used")) {
+            assertThat(listing.headers().first(header)).as(header).isNull();
+            assertThat(team.expect(200, "GET", "/box?prefix=p", "").headers().first(header))
+                    .isNotNull();
+        }
+    }
+
+    @Test
+    void theListingsOfS3ShowNoMarkOfAManifest() {
+        assertThat(s3.ok("GET", "/box?list-type=2&metadata=true", "").text())
+                .contains("X-Amz-Meta-Private", "content-type")
+                .doesNotContain("swift-manifest");
     }
 
     @Test
