@@ -86,8 +86,13 @@ public record Folders(S3Client s3, String bucket) {
 
     /** @param token the {@link Page#next} of the page before; null for the first page */
     public Page list(String folder, @Nullable String token) throws FileException {
+        return list(folder, token, null);
+    }
+
+    /** @param limit of the entries; null for as many as the store gives */
+    public Page list(String folder, @Nullable String token, @Nullable Integer limit) throws FileException {
         int start = prefixOf(folder).length();
-        ListObjectsV2Response page = list(under(folder).continuationToken(token));
+        ListObjectsV2Response page = list(under(folder).continuationToken(token).maxKeys(limit));
         TreeMap<String, FileEntry> entries = new TreeMap<>();
         for (S3Object file : page.contents()) {
             String name = file.key().substring(start);

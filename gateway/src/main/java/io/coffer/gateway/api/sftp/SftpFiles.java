@@ -27,7 +27,10 @@ final class SftpFiles implements AutoCloseable {
     /** Further downloads of a session give their buffers back, and begin again when they are read. */
     private static final int MAX_STREAMS = 4;
 
-    private static final int BUCKETS_IN_PAGE = 1000;
+    /** The entries that one open folder of a session holds, and those that each further one does. */
+    private static final int LONG_PAGE = 1000;
+
+    private static final int SHORT_PAGE = 20;
 
     private final S3Client s3;
     private final Upload.Memory memory;
@@ -46,16 +49,22 @@ final class SftpFiles implements AutoCloseable {
     private final class Listing implements Handle {
         private final SftpPath path;
         private final Deque<FileEntry> entries = new ArrayDeque<>();
+        private final int limit;
         private @Nullable String token;
 
         Listing(SftpPath path) throws FileException {
             this.path = path;
+            this.limit = handles.values().stream()
+                            .anyMatch(open -> open instanceof Listing other && other.limit == LONG_PAGE)
+                    ? SHORT_PAGE
+                    : LONG_PAGE;
             load();
         }
 
         void load() throws FileException {
-            Folders.Page page =
-                    path.bucket().isEmpty() ? buckets(token) : folders(path).list(path.key(), token);
+            Folders.Page page = path.bucket().isEmpty()
+                    ? buckets(token, limit)
+                    : folders(path).list(path.key(), token, limit);
             entries.addAll(page.entries());
             token = page.next();
         }
@@ -107,9 +116,9 @@ final class SftpFiles implements AutoCloseable {
                 .toList();
     }
 
-    private Folders.Page buckets(@Nullable String token) throws FileException {
-        ListBucketsResponse page = translate(
-                () -> s3.listBuckets(list -> list.maxBuckets(BUCKETS_IN_PAGE).continuationToken(token)));
+    private Folders.Page buckets(@Nullable String token, int limit) throws FileException {
+        ListBucketsResponse page =
+                translate(() -> s3.listBuckets(list -> list.maxBuckets(limit).continuationToken(token)));
         return new Folders.Page(
                 page.buckets().stream()
                         .map(bucket -> new FileEntry(bucket.name(), true, 0, bucket.creationDate(), ""))

@@ -4,6 +4,7 @@ import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.Session;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.auth.Credential;
+import io.coffer.gateway.access.auth.FlatRights;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.auth.SessionTokens;
 import io.coffer.gateway.access.federation.Federation;
@@ -50,7 +51,7 @@ public record SftpLogins(Identities identities, Federation federation, InstantSo
         String accessKey = name.endsWith(OF_KEY) ? name.substring(0, name.length() - OF_KEY.length()) : name;
         Secret secret = Secret.of(password);
         if (holderOf(accessKey, secret).isPresent()) {
-            return () -> holderOf(accessKey, secret).orElseThrow(SftpLogins::revoked);
+            return () -> standing(holderOf(accessKey, secret));
         }
         User claimed = find(name).filter(user -> user.password() != null).orElse(null);
         if (claimed == null && federation.hasDirectory()) {
@@ -108,7 +109,11 @@ public record SftpLogins(Identities identities, Federation federation, InstantSo
                 .sessions()
                 .ofLogin(user, terms, LIFE, SessionTokens.Use.BEARER)
                 .token();
-        return () -> identities.sessions().bearer(token).orElseThrow(SftpLogins::revoked);
+        return () -> standing(identities.sessions().bearer(token));
+    }
+
+    private Identity standing(Optional<Identity.Signed> holder) throws RequestException {
+        return FlatRights.of(holder.orElseThrow(SftpLogins::revoked), identities.switches());
     }
 
     private static void checkName(String name) throws RequestException {

@@ -28,7 +28,6 @@ import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.auth.password.UserAuthPasswordFactory;
 import org.apache.sshd.server.auth.pubkey.UserAuthPublicKeyFactory;
 import org.apache.sshd.server.channel.ChannelSession;
-import org.apache.sshd.server.channel.ChannelSessionFactory;
 import org.apache.sshd.server.command.Command;
 import org.apache.sshd.server.forward.RejectAllForwardingFilter;
 import org.apache.sshd.server.subsystem.SubsystemFactory;
@@ -67,7 +66,7 @@ public final class SftpServer implements AutoCloseable, Measured {
         ssh.setUserAuthFactories(List.of(UserAuthPublicKeyFactory.INSTANCE, UserAuthPasswordFactory.INSTANCE));
         ssh.setPasswordAuthenticator(connections::checkPassword);
         ssh.setPublickeyAuthenticator(connections::checkKey);
-        ssh.setChannelFactories(List.of(ChannelSessionFactory.INSTANCE));
+        SshMemory.bound(ssh, IDLE_TIME);
         ssh.setForwardingFilter(RejectAllForwardingFilter.INSTANCE);
         ssh.setFileSystemFactory(NoneFileSystemFactory.INSTANCE);
         ssh.setSubsystemFactories(List.of(new SubsystemFactory() {
