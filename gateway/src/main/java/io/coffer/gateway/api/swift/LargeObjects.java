@@ -69,9 +69,9 @@ final class LargeObjects {
 
     Content content(Call call, Account account, Address address, Bucket bucket, ObjectVersion version)
             throws RequestException {
-        if (call.client().link() && Manifest.isReplica(version)) {
+        if (call.client().link() && Manifest.isMoved(version)) {
             throw new RequestException(RequestError.ACCESS_DENIED)
-                    .because("a link does not join the segments of a replica");
+                    .because("a link does not join the segments of a manifest that was replicated or renamed");
         }
         return switch (Objects.requireNonNull(Manifest.of(version))) {
             case Manifest.Static(long size, String etag) ->

@@ -1,7 +1,10 @@
 package io.coffer.gateway.api.swift;
 
+import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.core.header.ContentHeaders;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +16,9 @@ sealed interface Manifest {
     String DYNAMIC_HEADER = "X-Object-Manifest";
     String STATIC_HEADER = "X-Static-Large-Object";
 
+    /** What may precede the kind in a stored mark. */
+    Pattern ORIGIN = Pattern.compile("^(" + ContentHeaders.REPLICATED_MANIFEST + ")?(for [0-9a-f]{64} )?");
+
     /** @param path {@code container/prefix}, encoded as the client has sent it */
     record Dynamic(String path) implements Manifest {}
 
@@ -22,17 +28,23 @@ sealed interface Manifest {
     /** Null for an ordinary object. */
     static @Nullable Manifest of(ObjectVersion version) {
         String mark = version.attributes().headers().get(ContentHeaders.SWIFT_MANIFEST);
-        return mark == null
-                ? null
-                : decode(isReplica(version) ? mark.substring(ContentHeaders.REPLICATED_MANIFEST.length()) : mark);
+        return mark == null ? null : decode(ORIGIN.matcher(mark).replaceFirst(""));
     }
 
-    /** Whether the mark came by replication, and so proves nothing about its writer. */
-    static boolean isReplica(ObjectVersion version) {
-        return version.attributes()
-                .headers()
-                .getOrDefault(ContentHeaders.SWIFT_MANIFEST, "")
-                .startsWith(ContentHeaders.REPLICATED_MANIFEST);
+    /** Whether the mark came by replication or by a rename, and so proves nothing about whoever has put it under this key. */
+    static boolean isMoved(ObjectVersion version) {
+        String mark = version.attributes().headers().getOrDefault(ContentHeaders.SWIFT_MANIFEST, "");
+        return mark.startsWith(ContentHeaders.REPLICATED_MANIFEST)
+                || (mark.startsWith("for ") && !mark.startsWith(originAt(version.key())));
+    }
+
+    private static String originAt(String key) {
+        return "for " + HexFormat.of().formatHex(ChecksumAlgorithm.SHA256.digest(Texts.utf8(key))) + " ";
+    }
+
+    /** The mark of an object that is written under this key. */
+    default String encodeFor(String key) {
+        return originAt(key) + encode();
     }
 
     static @Nullable Manifest decode(String mark) {

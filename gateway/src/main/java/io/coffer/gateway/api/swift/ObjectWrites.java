@@ -139,7 +139,12 @@ final class ObjectWrites {
         if (manifest instanceof Manifest.Dynamic dynamic) {
             large.requireMayRead(call, request, to.account(), to.address(), dynamic);
         }
-        return new HashMap<>(manifest == null ? Map.of() : Map.of(ContentHeaders.SWIFT_MANIFEST, manifest.encode()));
+        return new HashMap<>(
+                manifest == null
+                        ? Map.of()
+                        : Map.of(
+                                ContentHeaders.SWIFT_MANIFEST,
+                                manifest.encodeFor(to.address().object())));
     }
 
     private static void created(Call call, String etag, Headers.Builder headers) {

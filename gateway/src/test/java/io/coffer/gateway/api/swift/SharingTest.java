@@ -186,6 +186,21 @@ class SharingTest extends SwiftFixture {
         assertThat(visitor.get(download)).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"dynamic", "static"})
+    void aManifestCannotBeRenamedToTheNameOfALink(String manifest) throws Exception {
+        team.expect(204, "POST", "", "", "X-Account-Meta-Temp-Url-Key", "key");
+        String download = link(team, "GET", "/box/mine", "key");
+        s3.limitedTo(ONLY_BOX.replace('\'', '"'))
+                .ok("PUT", "/box/mine?renameObject", "", "x-amz-rename-source", manifest);
+        signIn(s3.account, ONLY_BOX).expect(202, "POST", "/box/mine", "");
+
+        visitor.expect(403, "GET", download, "");
+        assertThat(team.get("/box/mine")).isEqualTo("abcdefg");
+        team.put("/box/mine?multipart-manifest=get", "", "X-Copy-From", "/box/mine");
+        assertThat(visitor.get(download)).isEqualTo("abcdefg");
+    }
+
     @Test
     void aLinkIsForOneMethodObjectAndTime() {
         team.expect(204, "POST", "/box", "", "X-Container-Meta-Temp-Url-Key", "key");

@@ -48,6 +48,9 @@ class SwiftFormatTest {
                         new Manifest.Static(7, "f".repeat(32)))
                 .forEach((golden, mark) -> {
                     assertThat(mark.encode()).isEqualTo(golden);
+                    assertThat(mark.encodeFor("abc"))
+                            .isEqualTo(
+                                    "for ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad " + golden);
                     assertThat(Manifest.decode(golden)).isEqualTo(mark);
                 });
     }
