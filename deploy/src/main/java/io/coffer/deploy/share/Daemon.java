@@ -22,6 +22,7 @@ public enum Daemon {
             server role = standalone server
             server min protocol = SMB2_10
             server smb encrypt = desired
+            server signing = mandatory
             smb ports = 445
             disable netbios = yes
             map to guest = never

@@ -54,7 +54,10 @@ public record SftpLogins(Identities identities, Federation federation, InstantSo
             return () -> standing(holderOf(accessKey, secret));
         }
         User claimed = find(name).filter(user -> user.password() != null).orElse(null);
-        if (claimed == null && federation.hasDirectory()) {
+        // A mistyped or disabled secret of a key must not reach the directory.
+        if (claimed == null
+                && federation.hasDirectory()
+                && identities.credentials().find(accessKey).isEmpty()) {
             return ofDirectory(name, password);
         }
         User user = identities.passwords().verify(Party.at(client, name), claimed, password);
