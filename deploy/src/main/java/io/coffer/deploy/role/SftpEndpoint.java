@@ -12,9 +12,13 @@ import java.security.KeyPair;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Opens the SFTP endpoint of a gateway, if one is configured. */
 public final class SftpEndpoint {
+    private static final Logger LOG = LoggerFactory.getLogger(SftpEndpoint.class);
+
     private SftpEndpoint() {}
 
     /** Returns the address at which it listens. */
@@ -31,6 +35,7 @@ public final class SftpEndpoint {
         try {
             SftpServer server = context.resources().add(new SftpServer(address.resolve(), keys, gateway.sftp()));
             context.metrics().observe(server);
+            keys.forEach(pair -> LOG.info("SFTP has the host key {}", HostKeys.describe(pair)));
             return Optional.of(new HostPort(address.host(), server.address().getPort()));
         } catch (IOException e) {
             throw new StartException("can't serve SFTP on " + address + ": " + e.getMessage(), e);

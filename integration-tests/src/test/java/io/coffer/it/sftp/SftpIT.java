@@ -3,6 +3,7 @@ package io.coffer.it.sftp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
@@ -21,6 +22,7 @@ import java.util.Random;
 import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.config.hosts.HostConfigEntryResolver;
 import org.apache.sshd.client.session.ClientSession;
+import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.apache.sshd.common.keyprovider.KeyIdentityProvider;
 import org.apache.sshd.sftp.client.SftpClient;
@@ -223,6 +225,12 @@ class SftpIT {
         put("log", random(9));
         assertThatThrownBy(late::close).isInstanceOf(IOException.class);
         assertThat(stored("log")).isEqualTo(random(9));
+    }
+
+    @Test
+    void theFirstStartLogsTheFingerprintThatClientsShow() {
+        assumeTrue(store.process.output().contains(" INFO "), "only the packaged program logs at this level");
+        assertThat(store.process.output()).contains(KeyUtils.getFingerPrint(session.getServerKey()));
     }
 
     @Test

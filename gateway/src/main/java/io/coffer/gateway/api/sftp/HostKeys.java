@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.sftp;
 
 import io.coffer.common.seal.Sealer;
+import io.coffer.gateway.access.identity.SshKeys;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -50,6 +51,12 @@ public final class HostKeys {
         return new KeyPair(
                 keys.generatePublic(new ECPublicKeySpec(open, curve)),
                 keys.generatePrivate(new ECPrivateKeySpec(secret, curve)));
+    }
+
+    /** The public key as {@code known_hosts} has it, and the fingerprint that clients show at their first connection. */
+    public static String describe(KeyPair pair) {
+        String key = SshKeys.textOf(pair.getPublic());
+        return key + " with the fingerprint " + SshKeys.fingerprint(key);
     }
 
     /** Reads a private key in the form of OpenSSH or in PEM. */

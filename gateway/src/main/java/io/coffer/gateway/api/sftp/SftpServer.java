@@ -3,7 +3,6 @@ package io.coffer.gateway.api.sftp;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.unit.MemoryBudget;
-import io.coffer.gateway.access.identity.SshKeys;
 import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.api.bridge.S3Bridge;
@@ -31,12 +30,9 @@ import org.apache.sshd.server.channel.ChannelSession;
 import org.apache.sshd.server.command.Command;
 import org.apache.sshd.server.forward.RejectAllForwardingFilter;
 import org.apache.sshd.server.subsystem.SubsystemFactory;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** An SSH server that offers SFTP and nothing else: no shell, no commands, no forwarding and no local file. Thread-safe. */
 public final class SftpServer implements AutoCloseable, Measured {
-    private static final Logger LOG = LoggerFactory.getLogger(SftpServer.class);
 
     /** Connections and their sessions together, within the standard memory budget. */
     private static final int PLACES = 256;
@@ -83,10 +79,6 @@ public final class SftpServer implements AutoCloseable, Measured {
         }));
         restrict(ssh);
         ssh.start();
-        for (KeyPair pair : hostKeys) {
-            String key = SshKeys.textOf(pair.getPublic());
-            LOG.info("SFTP has the host key {} with the fingerprint {}", key, SshKeys.fingerprint(key));
-        }
     }
 
     /** Clients take their own first choice of cipher, and the library's ChaCha20 is much slower than the processor's AES. */
