@@ -12,8 +12,10 @@ import com.amazonaws.services.s3.AmazonS3;
 import com.amazonaws.services.s3.AmazonS3ClientBuilder;
 import com.amazonaws.services.s3.transfer.TransferManager;
 import com.amazonaws.services.s3.transfer.TransferManagerBuilder;
+import io.coffer.common.suite.Suite;
+import io.coffer.it.OwnStore;
+import io.coffer.it.StoreProcess;
 import io.coffer.it.store.Store;
-import io.coffer.it.store.StoreExtension;
 import io.minio.BucketExistsArgs;
 import io.minio.DeleteBucketEncryptionArgs;
 import io.minio.MakeBucketArgs;
@@ -39,23 +41,42 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /** The calls of CloudStack's MinIO provider and of its secondary storage, made with the libraries that CloudStack uses. CloudStack itself does not run. */
-@ExtendWith(StoreExtension.class)
+@OwnStore
+@Tag(Suite.COUNTERPARTS)
 class CloudStackIT {
     private static final String SECRET = "a-secret_of-the-cloudstack-account";
 
-    private final Store store;
+    private static StoreProcess server;
+
+    @AutoClose
+    private final Store store =
+            new Store(server.s3(), server.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
+
     private final MinioClient buckets;
     private final MinioAdminClient admin;
     private final String user = "acs-" + UUID.randomUUID();
 
-    CloudStackIT(Store store) {
-        this.store = store;
+    /** In the shared store, the user would also see the public buckets of other tests. */
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
+        server = StoreProcess.start(List.of(directory));
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    CloudStackIT() {
         String endpoint = store.endpoint().toString();
         this.buckets = MinioClient.builder()
                 .endpoint(endpoint)
@@ -123,6 +144,12 @@ class CloudStackIT {
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(() ->
                             assertThat(admin.getDataUsageInfo().bucketsSizes()).containsEntry(first, 5L));
+
+            setPolicy(foreign, """
+                    {"Action":"s3:ListBucket","Effect":"Allow","Principal":"*","Resource":"arn:aws:s3:::%s"}""".formatted(foreign));
+            await().untilAsserted(() -> assertThat(account.s3().listBuckets().buckets())
+                    .map(bucket -> bucket.name())
+                    .contains(foreign));
 
             account.s3().deleteObject(delete -> delete.bucket(first).key("file"));
             buckets.removeBucket(RemoveBucketArgs.builder().bucket(first).build());
