@@ -139,7 +139,7 @@ public final class FileGateway implements AutoCloseable {
         }
     }
 
-    /** What the service has printed since its last start. */
+    /** The service's output since its last start. */
     public String log() throws IOException {
         return Files.readString(directory.resolve("log"), StandardCharsets.ISO_8859_1);
     }

@@ -4,7 +4,7 @@ import io.coffer.gateway.api.files.FileEntry;
 import java.time.Instant;
 
 /**
- * What is known of a file or folder.
+ * The attributes of a file or folder.
  *
  * @param etag the only content that the file's handles may see; empty while a new file is not stored, and the identity of a share for its top folder
  * @param modified the time that clients see and may set

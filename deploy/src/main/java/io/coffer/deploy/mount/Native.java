@@ -31,7 +31,7 @@ final class Native {
     private static final FunctionDescriptor ARGUMENTS =
             FunctionDescriptor.ofVoid(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG);
 
-    /** A function that C can call. Of an {@code int} argument only the lower half counts. An exception would end the process. */
+    /** A function that C can call. Only the lower half of an {@code int} argument is valid. An exception would end the process. */
     @FunctionalInterface
     interface Callback {
         void run(long[] arguments);
@@ -63,7 +63,7 @@ final class Native {
         }
     }
 
-    /** Of an {@code int} result only the lower half counts. A floating-point argument is 0. */
+    /** Only the lower half of an {@code int} result is valid. A floating-point argument is 0. */
     long call(String function, long... arguments) {
         long[] all = Arrays.copyOf(arguments, REGISTERS);
         MemorySegment address = functions.computeIfAbsent(function, symbols::findOrThrow);

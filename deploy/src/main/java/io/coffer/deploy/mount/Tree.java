@@ -276,7 +276,7 @@ final class Tree {
     /**
      * Ends a locked node, and drops its changes.
      *
-     * @param successor what has its name in the bucket now
+     * @param successor the entry that now has its name in the bucket
      */
     void retire(Node node, @Nullable FileEntry successor) throws IOException {
         Draft draft = node.draft;

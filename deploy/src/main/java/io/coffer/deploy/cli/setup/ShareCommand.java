@@ -64,7 +64,7 @@ public final class ShareCommand implements Callable<Integer> {
         throw new CommandLine.ParameterException(spec.commandLine(), "Missing required command");
     }
 
-    /** What all subcommands have. */
+    /** The base class of the subcommands. */
     @SuppressWarnings("NullAway.Init")
     abstract static class Step implements Callable<Integer> {
         @ParentCommand

@@ -1,14 +1,12 @@
 package io.coffer.gateway.access.identity;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.common.checksum.Checksummer;
 import io.coffer.common.metadata.identity.SshKey;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.common.text.SavedText;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PublicKey;
@@ -103,9 +101,7 @@ public final class SshKeys {
     }
 
     private static byte[] digest(String key, ChecksumAlgorithm algorithm) {
-        Checksummer sum = algorithm.newChecksummer();
-        sum.update(ByteBuffer.wrap(Base64.getDecoder().decode(key.substring(key.indexOf(' ') + 1))));
-        return sum.digest();
+        return algorithm.digest(Base64.getDecoder().decode(key.substring(key.indexOf(' ') + 1)));
     }
 
     public static User add(User user, SshKey key) throws RequestException {

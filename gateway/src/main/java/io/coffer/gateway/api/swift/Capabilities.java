@@ -8,7 +8,7 @@ import java.util.Map;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What this server offers of Swift's API, and what it refuses. */
+/** The supported and the refused features of Swift's API. */
 final class Capabilities {
     private static final long MAX_OBJECT_BYTES = 5L << 30;
 

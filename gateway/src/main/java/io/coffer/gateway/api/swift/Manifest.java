@@ -16,7 +16,7 @@ sealed interface Manifest {
     String DYNAMIC_HEADER = "X-Object-Manifest";
     String STATIC_HEADER = "X-Static-Large-Object";
 
-    /** What may precede the kind in a stored mark. */
+    /** The optional prefix of the kind in a stored mark. */
     Pattern ORIGIN = Pattern.compile("^(" + ContentHeaders.REPLICATED_MANIFEST + ")?(for [0-9a-f]{64} )?");
 
     /** @param path {@code container/prefix}, encoded as the client has sent it */

@@ -22,7 +22,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What Swift keeps for an account or a container. See {@code docs/internals/formats/swift.md}.
+ * The Swift metadata of an account or a container. See {@code docs/internals/formats/swift.md}.
  *
  * @param name of a container whose bucket has a derived name; otherwise empty
  * @param values by their names in lower case, without the header's prefix

@@ -25,7 +25,7 @@ public record Disclosure(Permissions permissions) {
     private static final String READ_TAGS = "s3:GetObjectTagging";
     private static final String STORAGE_CLASS = "x-amz-storage-class";
 
-    /** What one sender may do with the objects of one bucket. */
+    /** One sender's permissions on the objects of one bucket. */
     public interface Permissions {
         /** Whether policies allow the action on every object that is or will be under the prefix. */
         boolean allowsAll(String action, String prefix) throws RequestException;

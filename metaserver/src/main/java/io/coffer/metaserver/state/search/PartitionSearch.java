@@ -59,7 +59,7 @@ final class PartitionSearch {
         final byte[] start;
         final byte @Nullable [] end;
 
-        /** What precedes the key in all its rows, which are then in the order of their keys; null if there is no such thing. */
+        /** The prefix before the key in all its rows, which are then in key order; null if the rows share no such prefix. */
         final byte @Nullable [] head;
 
         Range(View<?> view, byte[] start, byte @Nullable [] end, byte @Nullable [] head) {

@@ -179,7 +179,7 @@ public final class Callers {
             return access.ask(new AccessQuestion(listing, Set.of(LIST), target, bucket, null)) != null;
         }
 
-        /** What the caller may learn of the tags and metadata of objects. */
+        /** The caller's permissions to read the tags and metadata of objects. */
         public Disclosure disclosure() {
             if (!isFullOperator() || isOfOwner()) {
                 return Disclosure.to(signed, bucket, access);
