@@ -5,8 +5,10 @@ import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.MissedWrite;
@@ -49,8 +51,14 @@ final class ChunkRepair {
             return Result.NOT_NOW; // the map is not known at the moment
         }
         Volume volume = map.volumes().get(chunk.volume());
-        if (volume == null || !isMember(volume, chunk)) {
+        if (volume == null || chunk.index() >= volume.members().size()) {
             return Result.NOT_OURS;
+        }
+        Member member = volume.members().get(chunk.index());
+        if (!member.disk().equals(chunk.disk())) {
+            // The new disk of a move rebuilds the chunk. Until then, the move must not count as fully protected.
+            boolean told = !damaged || !reliesOn(member, chunk.disk()) || markBehind(volume, chunk);
+            return told ? Result.NOT_OURS : Result.NOT_NOW;
         }
         ChunkAddress now =
                 new ChunkAddress(chunk.disk(), chunk.volume(), volume.epoch(), chunk.extent(), chunk.index());
@@ -75,23 +83,29 @@ final class ChunkRepair {
      * disk. Only one member of a volume does this at a time, because each needs the others as sources.
      */
     private void fallBehind(Volume volume, ChunkAddress chunk) {
-        if (volume.scheme().losses() == 0 || !volume.isOnTrack()) {
-            return;
+        if (volume.scheme().losses() > 0 && volume.isOnTrack()) {
+            markBehind(volume, chunk);
         }
+    }
+
+    /** Records in the cluster map that the slot lacks the chunk, and returns whether that has succeeded. */
+    private boolean markBehind(Volume volume, ChunkAddress chunk) {
         MissedWrite missed = new MissedWrite(
                 volume.id(), volume.epoch(), chunk.index(), chunk.extent().birthMillis());
         try {
-            context.group().tell(new MarkBehind(List.of(missed)));
+            return context.group().tell(new MarkBehind(List.of(missed))).stale().isEmpty();
         } catch (MetadataUnavailableException | RefusedException e) {
             LOG.debug("the lack of extent {} is recorded at the next attempt: {}", chunk.extent(), e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        return false;
     }
 
-    private static boolean isMember(Volume volume, ChunkAddress chunk) {
-        return chunk.index() < volume.members().size()
-                && volume.members().get(chunk.index()).disk().equals(chunk.disk());
+    /** Whether the cluster map counts on a moving member's previous disk for all extents that its new disk lacks. */
+    private static boolean reliesOn(Member member, DiskId disk) {
+        Member.Location previous = member.previous();
+        return previous != null && previous.disk().equals(disk) && member.previousComplete() && !member.missedWrites();
     }
 
     private Result copy(Volume volume, ChunkAddress chunk, RepairBudget.Grant grant) throws ChunkException {

@@ -7,7 +7,6 @@ import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
-import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
@@ -21,7 +20,6 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.fault.Attempt;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
-import io.coffer.common.io.fault.FaultyFileSystem;
 import io.coffer.common.metadata.cluster.ClusterCommand.RaiseClusterVersion;
 import io.coffer.common.metadata.cluster.ClusterQuery.GetMemberMarks;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterDisk;
@@ -29,164 +27,23 @@ import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
 import io.coffer.common.metadata.cluster.NodeCommand.SetNodeState;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand.MemberCaughtUp;
-import io.coffer.common.time.ManualTime;
 import io.coffer.dataserver.background.NodeRegistration;
 import io.coffer.dataserver.background.SystemGroup;
 import io.coffer.dataserver.chunk.LocalChunkStore;
 import io.coffer.dataserver.chunk.OpenStore;
 import io.coffer.metaserver.memory.Interceptor;
-import io.coffer.metaserver.memory.MemoryMetadata;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The repair of a node with one disk, which shares volumes of two copies with the disk of another node. */
-final class RepairEngineTest {
-    private static final NodeId HERE = new NodeId(new UUID(1, 1));
-    private static final NodeId THERE = new NodeId(new UUID(1, 2));
-    private static final int CHUNK_BYTES = 10_000;
-    private static final Duration DAY = Duration.ofDays(1);
-
-    private final FaultyFileSystem otherFiles = new FaultyFileSystem(new CrashableFileSystem());
-    private final CrashableFileSystem ownFiles = new CrashableFileSystem();
-    private final ManualTime time = new ManualTime(
-            OpenStore.extent(1000).birthMillis() + DAY.multipliedBy(2).toMillis());
-    private final RepairQueue queue = new RepairQueue(time);
-
-    @AutoClose
-    private final MemoryMetadata metadata = new MemoryMetadata(time);
-
-    private final Map<NodeId, ChunkStore> reachable = new HashMap<>();
-    private final ExecutorService copyThreads = Executors.newCachedThreadPool();
-    private OpenStore here;
-    private OpenStore there;
-    private volatile boolean otherIsAway;
-
-    @BeforeEach
-    void open() throws Exception {
-        here = OpenStore.numbered(1, ownFiles);
-        there = OpenStore.numbered(2, otherFiles);
-        reachable.put(HERE, here.store);
-        reachable.put(THERE, there.store);
-        metadata.given().node(new Node(HERE, "", ""));
-        metadata.given().node(new Node(THERE, "", ""));
-        metadata.given().disk(new Disk(here.id(), HERE, "", Disk.State.HEALTHY, 1, 1));
-        metadata.given().disk(new Disk(there.id(), THERE, "", Disk.State.HEALTHY, 1, 1));
-    }
-
-    @AfterEach
-    void close() throws Exception {
-        otherFiles.clear();
-        copyThreads.shutdown();
-        copyThreads.awaitTermination(10, TimeUnit.SECONDS);
-        here.close();
-        there.close();
-    }
-
-    private Member mine() {
-        return new Member(HERE, here.id());
-    }
-
-    private void add(long volume, Member mine) {
-        add(volume, mine, new Member(THERE, there.id()));
-    }
-
-    private void add(long volume, Member mine, Member other) {
-        VolumeId id = new VolumeId(volume);
-        metadata.given()
-                .volume(new Volume(
-                        id,
-                        OpenStore.EPOCH,
-                        "replica-2",
-                        new ProtectionScheme.Replicated(2),
-                        Volume.State.OPEN,
-                        List.of(mine, other)));
-    }
-
-    /** One that has run long enough to compare at once. */
-    private RepairEngine engine() {
-        RepairEngine engine = justStarted();
-        time.advance(ChunkStore.COMMIT_LEASE);
-        return engine;
-    }
-
-    private RepairEngine justStarted() {
-        ChunkStores stores =
-                node -> otherIsAway && node.equals(THERE) ? Optional.empty() : Optional.ofNullable(reachable.get(node));
-        return new RepairEngine(
-                new RepairEngine.Environment(
-                        HERE,
-                        here.store,
-                        stores,
-                        metadata::map,
-                        new SystemGroup(metadata, time, new Random(1)),
-                        copyThreads,
-                        time,
-                        time,
-                        new Random(1)),
-                new RepairEngine.Pace(1L << 40, Duration.ofDays(7)),
-                queue);
-    }
-
-    private List<MemberCaughtUp> caughtUp() {
-        return metadata.calls(MemberCaughtUp.class);
-    }
-
-    private void runUntil(RepairEngine engine, BooleanSupplier isDone) throws InterruptedException {
-        for (int round = 0; !isDone.getAsBoolean(); round++) {
-            assertThat(round).isLessThan(100_000);
-            for (RepairStep step : engine.steps()) {
-                step.step();
-            }
-            time.advance(Duration.ofSeconds(1));
-            Thread.onSpinWait();
-        }
-    }
-
-    private ChunkAddress chunk(OpenStore store, long volume, long number) {
-        return new ChunkAddress(
-                store.id(), new VolumeId(volume), OpenStore.EPOCH, OpenStore.extent(number), store == here ? 0 : 1);
-    }
-
-    private void put(OpenStore store, long volume, long number) throws ChunkException {
-        store.put(chunk(store, volume, number), OpenStore.bytes(number, CHUNK_BYTES));
-    }
-
-    private void assertIsHere(long volume, long number) throws ChunkException {
-        assertThat(here.get(chunk(here, volume, number), CHUNK_BYTES)).isEqualTo(OpenStore.bytes(number, CHUNK_BYTES));
-    }
-
-    /** Reads of the other disk wait until so many are there at the same time. */
-    private CountDownLatch gatherReads(int count) {
-        CountDownLatch together = new CountDownLatch(count);
-        otherFiles.inject(Attempt.Operation.READ, new Fault.Before(() -> {
-            together.countDown();
-            try {
-                together.await(5, TimeUnit.SECONDS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        }));
-        return together;
-    }
-
+final class RepairEngineTest extends RepairFixture {
     @Test
     void aMemberGetsManyChunksAtATime() throws Exception {
         for (int number = 0; number < 64; number++) {
@@ -335,60 +192,6 @@ final class RepairEngineTest {
     }
 
     @Test
-    void damagedChunksAreRepairedSeveralAtATime() throws Exception {
-        add(1, mine());
-        for (int number = 0; number < 32; number++) {
-            put(there, 1, number);
-            queue.missing(chunk(here, 1, number));
-        }
-        CountDownLatch together = gatherReads(16);
-        RepairEngine engine = engine();
-        runUntil(engine, () -> engine.waitingChunks() == 0);
-        assertThat(together.getCount()).isZero();
-        assertThat(engine.done().repaired.sum()).isEqualTo(32);
-    }
-
-    @Test
-    void aChunkWhoseSourceIsAwayIsRepairedWhenThatIsBack() throws Exception {
-        add(1, mine());
-        put(there, 1, 1);
-        otherIsAway = true;
-        queue.missing(chunk(here, 1, 1));
-        RepairEngine engine = engine();
-        runUntil(engine, () -> engine.done().failed.sum() == 1);
-        time.advance(Duration.ofHours(5));
-        runUntil(engine, () -> true);
-        assertThat(engine.waitingChunks()).isEqualTo(1);
-        otherIsAway = false;
-        runUntil(engine, () -> engine.waitingChunks() == 0);
-        assertIsHere(1, 1);
-    }
-
-    @Test
-    void whatIsThereOrGoneIsLeftAlone() throws Exception {
-        add(1, mine());
-        put(here, 1, 1);
-        queue.missing(chunk(here, 1, 1));
-        queue.missing(chunk(here, 1, 2)); // deleted everywhere
-        RepairEngine engine = engine();
-        runUntil(engine, () -> engine.waitingChunks() == 0);
-        assertThat(engine.done().repaired.sum()).isZero();
-        assertThat(engine.done().failed.sum()).isEqualTo(1);
-        assertThat(here.store.has(chunk(here, 1, 2))).isFalse();
-    }
-
-    @Test
-    void aDiskThatIsNoMemberGetsNothing() throws Exception {
-        add(1, new Member(HERE, new DiskId(new UUID(8, 8))));
-        put(there, 1, 1);
-        queue.missing(chunk(here, 1, 1));
-        RepairEngine engine = engine();
-        runUntil(engine, () -> engine.waitingChunks() == 0);
-        assertThat(engine.done().repaired.sum()).isZero();
-        assertThat(here.store.has(chunk(here, 1, 1))).isFalse();
-    }
-
-    @Test
     void aGapThatNobodyReadsIsReportedToItsMemberAndNothingIsDeleted() throws Exception {
         RepairQueue theirs = new RepairQueue(time);
         reachable.put(THERE, new LocalChunkStore(List.of(there.disk), theirs));
@@ -411,10 +214,6 @@ final class RepairEngineTest {
         BitRot.deleteFile(ownFiles, OpenStore.bytes(number, CHUNK_BYTES));
         here.disk.doubts().inspectFiles();
         assertThat(here.store.has(chunk(here, volume, number))).isFalse();
-    }
-
-    private Member onTheMap(long volume) {
-        return metadata.map().volumes().get(new VolumeId(volume)).members().getFirst();
     }
 
     @Test
