@@ -162,6 +162,16 @@ tests:
           - {labels: '{alertname="CofferPairUnreachable"}', value: 1}
           - {labels: '{alertname="CofferPairBehind"}', value: 1}
 
+  - name: A share drops the changes of a file
+    interval: 1m
+    input_series:
+      - {series: 'coffer_share_dropped_files_total{job="coffer", instance="files-1", share="scans"}', values: 0 0 1x20}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="CofferShareFilesDropped"}', value: 1}
+
   - name: An audit destination fails and loses records
     interval: 1m
     input_series:

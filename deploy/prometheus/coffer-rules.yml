@@ -204,6 +204,14 @@ groups:
           summary: 'Changes of identities or buckets have not reached the other site of the pair for ten minutes.'
           runbook: docs/operate/alerts.md#cofferpairbehind
 
+      - alert: CofferShareFilesDropped
+        expr: increase(coffer_share_dropped_files_total[1h]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The share {{ $labels.share }} on {{ $labels.instance }} could not store the changes of a file.'
+          runbook: docs/operate/alerts.md#coffersharefilesdropped
+
       - alert: CofferRequestsFailing
         expr: sum by (job) (rate(coffer_s3_requests_seconds_count{status="5xx"}[5m])) / sum by (job) (rate(coffer_s3_requests_seconds_count[5m])) > 0.01
         for: 10m

@@ -15,11 +15,12 @@ const Explorer = lazy(() => import("../explorer"));
 const BucketSearch = lazy(() => import("../search"));
 const BucketUsage = lazy(() => import("../usage/BucketUsage"));
 const Sharing = lazy(() => import("../sharing"));
+const Connect = lazy(() => import("../keys/Connect"));
 const BucketSettings = lazy(() => import("../bucket-settings"));
 
 export function BucketPage() {
   const name = useBucket();
-  const { may } = useSession();
+  const { may, regions } = useSession();
   const query = { prefix: name, limit: 1, usage: true };
   const bucket = useAdmin("get", "/v1/own-buckets", { params: { query } }).data?.items.find(
     (item) => item.name === name,
@@ -30,6 +31,7 @@ export function BucketPage() {
     { title: t.searchTab, to: `${at}/search` },
     { title: t.links, to: `${at}/links` },
     ...(bucket && may("GetUsageSeries") ? [{ title: common.usageReport, to: `${at}/usage` }] : []),
+    { title: t.connectTab, to: `${at}/connect` },
     { title: t.settings, to: `${at}/settings` },
   ];
   return (
@@ -40,6 +42,7 @@ export function BucketPage() {
           <Route path="search" element={<BucketSearch />} />
           <Route path="links" element={<Sharing />} />
           <Route path="usage" element={<BucketUsage />} />
+          <Route path="connect" element={<Connect bucket={bucket ?? { name, region: regions[0] ?? "" }} />} />
           <Route path="settings" element={<BucketSettings />} />
         </Routes>
       </Suspense>

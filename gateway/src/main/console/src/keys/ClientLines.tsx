@@ -12,7 +12,7 @@ const PLACEHOLDER: KeyPair = { accessKey: "YOUR_ACCESS_KEY", secretKey: "YOUR_SE
 
 /** Ready configuration for common programs. Without a key or a bucket, the lines have placeholders. */
 export function ClientLines({ pair = PLACEHOLDER, bucket }: { pair?: KeyPair; bucket?: Target }) {
-  const { s3Address: endpoint, regions } = useSession();
+  const { s3Address: endpoint, swiftAddress, sftpAddress, regions } = useSession();
   const { accessKey, secretKey } = pair;
   const region = bucket?.region ?? regions[0];
   const name = bucket?.name ?? "YOUR_BUCKET";
@@ -42,7 +42,25 @@ export function ClientLines({ pair = PLACEHOLDER, bucket }: { pair?: KeyPair; bu
       `Secret key:    ${secretKey}`,
       `Bucket:        ${name}`,
     ],
+    ...(swiftAddress && {
+      Swift: [
+        ...exported(`ST_AUTH=${swiftAddress}/auth/v1.0`, `ST_USER=${accessKey}`, `ST_KEY=${secretKey}`),
+        shell("swift list", bucket?.name),
+      ],
+    }),
+    ...(sftpAddress && {
+      SFTP: [shell("sftp -o", `User=${accessKey}`, bucket ? `${sftpAddress}/${name}` : sftpAddress)],
+    }),
+    "SMB/NFS": [
+      ...exported(`COFFER_ACCESS_KEY=${accessKey}`, `COFFER_SECRET_KEY=${secretKey}`),
+      shell(
+        "coffer share add YOUR_SHARE",
+        ["--endpoint", endpoint, "--region", region, "--bucket", name],
+        ["--smb-user", "YOUR_USER", "--nfs-client", "YOUR_NETWORK"],
+      ),
+    ],
   };
+  const hints: Record<string, string> = { Veeam: t.veeam, Swift: t.swift, SFTP: t.sftp, "SMB/NFS": t.share };
   return (
     <Tabs defaultValue="aws" w="100%" keepMounted={false}>
       <Tabs.List aria-label={t.program}>
@@ -55,7 +73,7 @@ export function ClientLines({ pair = PLACEHOLDER, bucket }: { pair?: KeyPair; bu
       {Object.entries(programs).map(([program, lines]) => (
         <Tabs.Panel key={program} value={program} pt="sm">
           <Stack gap="xs">
-            {program === "Veeam" && <Text c="dimmed">{t.veeam}</Text>}
+            {hints[program] && <Text c="dimmed">{hints[program]}</Text>}
             {program === "Veeam" && !endpoint.startsWith("https:") && (
               <Alert color="yellow" icon={<TriangleAlert />}>
                 {t.veeamNeedsHttps}

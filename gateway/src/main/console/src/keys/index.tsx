@@ -1,7 +1,7 @@
 import { KeyRound } from "lucide-react";
 import { Empty } from "../ui/Empty";
-import { Page, Section } from "../ui/Page";
-import { ClientLines } from "./ClientLines";
+import { Page } from "../ui/Page";
+import Connect from "./Connect";
 import { CreateKeyButton } from "./CreateKey";
 import { KeyTable } from "./KeyList";
 import { t } from "./texts";
@@ -12,9 +12,7 @@ export default function Keys() {
   return (
     <Page title={t.myKeys} description={t.purpose} actions={owner && <CreateKeyButton {...owner} />}>
       {owner ? <KeyTable {...owner} /> : <Empty icon={KeyRound} title={t.roleSession} text={t.roleSessionText} />}
-      <Section title={t.connect} description={t.connectText}>
-        <ClientLines />
-      </Section>
+      <Connect />
     </Page>
   );
 }

@@ -6,6 +6,7 @@ export const de: typeof en = {
   mine: "Meine Buckets",
   all: "Alle Konten",
   files: "Dateien",
+  connectTab: "Verbinden",
   searchTab: "Suche",
   links: "Links",
   settings: "Einstellungen",

@@ -5,6 +5,7 @@ export const en = {
   mine: "My buckets",
   all: "All accounts",
   files: "Files",
+  connectTab: "Connect",
   searchTab: "Search",
   links: "Links",
   settings: "Settings",

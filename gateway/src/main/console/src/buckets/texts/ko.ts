@@ -6,6 +6,7 @@ export const ko: typeof en = {
   mine: "내 버킷",
   all: "모든 계정",
   files: "파일",
+  connectTab: "연결",
   searchTab: "검색",
   links: "링크",
   settings: "설정",

@@ -66,6 +66,10 @@ export const de: typeof en = {
   program: "Programm",
   veeam:
     "Fügen Sie ein Object-Storage-Repository vom Typ „S3 Compatible“ mit diesen Werten hinzu. Verwenden Sie für unveränderliche Sicherungen einen Bucket mit Object Lock, aber ohne Standardaufbewahrung und Lebenszyklusregeln.",
+  swift: "Die Swift-API zeigt die Buckets als Container. Sie verwendet dieselben Zugriffsschlüssel wie S3.",
+  sftp: "Das Passwort ist der geheime Schlüssel. Benutzer können sich auch mit ihrem Namen und einem SSH-Schlüssel anmelden.",
+  share:
+    "Führen Sie dies als root auf einem Linux-Host mit dem Coffer-Paket, Samba und NFS-Ganesha aus. Alle Benutzer der Freigabe handeln mit diesem Schlüssel.",
   veeamNeedsHttps:
     "Veeam verlangt HTTPS, aber diese Adresse verwendet HTTP. Fragen Sie den Betreiber nach einer HTTPS-Adresse.",
 };

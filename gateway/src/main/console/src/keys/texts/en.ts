@@ -64,5 +64,9 @@ export const en = {
   program: "Program",
   veeam:
     "Add an object storage repository of the type “S3 Compatible” with these values. For immutable backups, use a bucket with Object Lock, but without default retention or lifecycle rules.",
+  swift: "Swift's API shows the buckets as containers. It uses the same access keys as S3.",
+  sftp: "The password is the secret key. Users can also log in with their name and an SSH key.",
+  share:
+    "Run this as root on a Linux host with Coffer's package, Samba and NFS-Ganesha. All users of the share act with this key.",
   veeamNeedsHttps: "Veeam requires HTTPS, but this address uses plain HTTP. Ask the operator for an HTTPS address.",
 };

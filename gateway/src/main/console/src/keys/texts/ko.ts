@@ -63,5 +63,9 @@ export const ko: typeof en = {
   program: "프로그램",
   veeam:
     "다음 값으로 “S3 Compatible” 유형의 오브젝트 스토리지 리포지토리를 추가하세요. 변경 불가 백업에는 객체 잠금을 켜고 기본 보존과 수명 주기 규칙이 없는 버킷을 사용하세요.",
+  swift: "Swift API는 버킷을 컨테이너로 표시하며 S3와 같은 액세스 키를 사용합니다.",
+  sftp: "비밀번호는 시크릿 키입니다. 사용자 이름과 SSH 키로도 로그인할 수 있습니다.",
+  share:
+    "Coffer 패키지, Samba, NFS-Ganesha가 설치된 Linux 호스트에서 root로 실행하세요. 공유의 모든 사용자는 이 키의 권한으로 작업합니다.",
   veeamNeedsHttps: "Veeam에는 HTTPS가 필요하지만 이 주소는 HTTP입니다. 운영자에게 HTTPS 주소를 문의하세요.",
 };

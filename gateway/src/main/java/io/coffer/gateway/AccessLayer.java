@@ -9,7 +9,7 @@ import io.coffer.gateway.access.auth.PublicAccess;
 import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.access.auth.StoredFacts;
 import io.coffer.gateway.access.browser.BrowserSessions;
-import io.coffer.gateway.access.browser.S3Address;
+import io.coffer.gateway.access.browser.ClientAddresses;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.federation.KeystoneLogins;
@@ -47,7 +47,7 @@ final class AccessLayer {
     final Identities identities;
     final Federation federation;
     final BrowserSessions browsers;
-    final S3Address s3Address;
+    final ClientAddresses addresses;
     final AccountKeys accounts;
     final KeystoneLogins cloud;
 
@@ -71,7 +71,7 @@ final class AccessLayer {
         federation = new Federation(parts.federation(), parts.outbound(), identities, audit, clock);
         browsers = new BrowserSessions(
                 settings.console(), metadata, signers, identities.passwords(), parts.sealer(), clock, parts.secrets());
-        s3Address = new S3Address(settings.console(), settings.s3().baseDomains());
+        addresses = new ClientAddresses(settings.console(), settings.s3().baseDomains());
         accounts = new AccountKeys(metadata, parts.sealer(), parts.secrets());
         cloud = new KeystoneLogins(parts.federation(), parts.outbound(), identities, accounts, audit, clock);
     }

@@ -15,6 +15,7 @@ import io.coffer.common.metric.MetricSet;
 import io.coffer.common.relay.Relay;
 import io.coffer.gateway.access.auth.AuthSettings;
 import io.coffer.gateway.access.auth.SecretSealer;
+import io.coffer.gateway.access.browser.ClientAddresses;
 import io.coffer.gateway.access.browser.ConsoleSettings;
 import io.coffer.gateway.access.encryption.CustomerKeyRule;
 import io.coffer.gateway.access.federation.Sources;
@@ -30,7 +31,6 @@ import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.HostNames;
 import io.coffer.gateway.core.http.ExchangeHandler;
-import io.coffer.gateway.core.http.HttpServer;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.Switches;
@@ -185,11 +185,6 @@ public final class Gateway implements Measured {
         return withDeadline(api.swift);
     }
 
-    /** Tells sign-ins and Keystone's catalog where Swift's API is served. */
-    public void servesSwiftAt(HttpServer.Port port, String url) {
-        api.swift.listensAt(port, url);
-    }
-
     private static ExchangeHandler withDeadline(ExchangeHandler handler) {
         return exchange -> RequestDeadline.during(() -> handler.handle(exchange));
     }
@@ -247,9 +242,9 @@ public final class Gateway implements Measured {
         return api.adminAddress;
     }
 
-    /** Tells the console the port at which S3 is served. */
-    public void servesS3At(HttpServer.Port port) {
-        access.s3Address.listensAt(port);
+    /** The listeners enter their ports here. */
+    public ClientAddresses addresses() {
+        return access.addresses;
     }
 
     /** Ends the responses that would last for minutes. It precedes the stop of the listeners. */

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.coffer.it.store.Store;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
+import java.net.Proxy;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
@@ -39,6 +41,7 @@ public final class FileGateway implements AutoCloseable {
     private static final String PASSWORD = "smb-password-for-tests";
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final int TEST_HOST = 254;
+    private static final int METRICS_PORT = 9302;
 
     /** The exit code of a command, and what it wrote to both outputs. */
     public record Result(int code, String output) {
@@ -122,7 +125,14 @@ public final class FileGateway implements AutoCloseable {
                 "-ec",
                 ("mount -t tmpfs tmpfs " + directory + "/spare; ").repeat(starts * 8) + "exec \"$@\"",
                 "sh"));
-        command.addAll(coffer("run", "--state", directory + "/state", "--nfs-grace", "2"));
+        command.addAll(coffer(
+                "run",
+                "--state",
+                directory + "/state",
+                "--nfs-grace",
+                "2",
+                "--metrics",
+                address() + ":" + METRICS_PORT));
         Files.createDirectories(directory.resolve("spare"));
         Process started =
                 builder(command, Map.of()).redirectOutput(log.toFile()).start();
@@ -136,6 +146,19 @@ public final class FileGateway implements AutoCloseable {
                 run(inside(List.of("sh", "-c", script)), Map.of("PASSWD", PASSWORD))
                         .require();
             }
+        }
+    }
+
+    /** The value of one series of the service's metrics. */
+    public double metric(String series) throws IOException {
+        URI page = URI.create("http://" + address() + ":" + METRICS_PORT + "/metrics");
+        try (InputStream text = page.toURL().openConnection(Proxy.NO_PROXY).getInputStream()) {
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith(series + " "))
+                    .mapToDouble(line -> Double.parseDouble(line.substring(series.length())))
+                    .findFirst()
+                    .orElseThrow();
         }
     }
 

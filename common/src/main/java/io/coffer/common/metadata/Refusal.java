@@ -1,6 +1,6 @@
 package io.coffer.common.metadata;
 
-import io.coffer.proto.metadata.ValueMessages;
+import io.coffer.proto.metadata.RefusalMessages;
 import org.jspecify.annotations.Nullable;
 
 /** The reasons for which a command or query is refused, by the rules or earlier. A refused command changes nothing. */
@@ -94,12 +94,12 @@ public enum Refusal {
         return this == NO_SPACE || this == REQUEST_TOO_OLD;
     }
 
-    /** The number of a refusal is fixed by values.proto; its name is the same there as here. */
-    public static ValueMessages.Refusal toMessage(@Nullable Refusal refusal) {
-        return refusal == null ? ValueMessages.Refusal.NO_REFUSAL : ValueMessages.Refusal.valueOf(refusal.name());
+    /** The number of a refusal is fixed by refusal.proto; its name is the same there as here. */
+    public static RefusalMessages.Refusal toMessage(@Nullable Refusal refusal) {
+        return refusal == null ? RefusalMessages.Refusal.NO_REFUSAL : RefusalMessages.Refusal.valueOf(refusal.name());
     }
 
-    public static @Nullable Refusal fromMessage(ValueMessages.Refusal m) {
-        return m == ValueMessages.Refusal.NO_REFUSAL ? null : Refusal.valueOf(m.name());
+    public static @Nullable Refusal fromMessage(RefusalMessages.Refusal m) {
+        return m == RefusalMessages.Refusal.NO_REFUSAL ? null : Refusal.valueOf(m.name());
     }
 }

@@ -23,11 +23,13 @@ final class Contents {
     private final NodeTable table;
     private final Path spool;
     private final Blocks blocks = new Blocks();
+    final ShareMetrics metrics;
 
     Contents(Tree tree, NodeTable table, Path spool) {
         this.tree = tree;
         this.table = table;
         this.spool = spool;
+        this.metrics = new ShareMetrics(tree.tops().keySet(), spool);
     }
 
     Handle open(Node file, boolean writes) throws IOException {
@@ -48,6 +50,12 @@ final class Contents {
 
     /** Returns fewer bytes only at the end of the file. */
     ByteBuffer read(Node file, long offset, int length) throws IOException {
+        ByteBuffer bytes = readNewest(file, offset, length);
+        metrics.of(file).read().add(bytes.remaining());
+        return bytes;
+    }
+
+    private ByteBuffer readNewest(Node file, long offset, int length) throws IOException {
         if (file.draft == null && !file.gone) {
             try {
                 return readStored(file, offset, length);
@@ -91,7 +99,9 @@ final class Contents {
     void write(Node file, long offset, ByteBuffer data) throws IOException {
         try (Held _ = Held.node(file)) {
             Draft draft = draft(file);
+            int length = data.remaining();
             draft.write(offset, data);
+            metrics.of(file).written().add(length);
             file.attributes = file.attributes.withTimes(tree.now(), tree.now());
             if (draft.hasBecomeComplete()) {
                 commit(file);
@@ -162,8 +172,11 @@ final class Contents {
 
     private String store(Node file, Draft draft) throws IOException {
         try {
-            return draft.store();
+            String etag = draft.store();
+            metrics.of(file).stored().increment();
+            return etag;
         } catch (FileException e) {
+            metrics.of(file).failed().increment();
             LOG.warn("share {}: '{}' cannot be stored: {}", file.export.name(), file.path(), e.getMessage());
             if (!isConflict(e)) {
                 throw e;
@@ -189,6 +202,7 @@ final class Contents {
     private void lose(Node file) throws IOException {
         LOG.error(
                 "share {}: the changes of '{}' could not be stored, and are dropped", file.export.name(), file.path());
+        metrics.of(file).dropped().increment();
         file.lost = true;
         tree.retire(file, null);
         tree.forgetListing(file.place.parent());

@@ -156,7 +156,7 @@ final class Draft implements AutoCloseable {
         if (start > 0) {
             request.writeOffsetBytes(start);
         } else {
-            request.contentType(ContentTypes.of(base.key()));
+            request.contentType(ContentTypes.guess(base.key()));
         }
         return translate(() -> base.folders().s3().putObject(request.build(), spool.body(start, size)))
                 .eTag();

@@ -1,7 +1,6 @@
 package io.coffer.deploy.mount;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.common.checksum.Checksummer;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.api.files.FileEntry;
 import io.coffer.gateway.api.files.FileException;
@@ -79,8 +78,7 @@ final class Listing {
     }
 
     static long position(String name) {
-        Checksummer hash = ChecksumAlgorithm.SHA256.newChecksummer();
-        hash.update(StandardCharsets.UTF_8.encode(name));
-        return FIRST_POSITION + (ByteBuffer.wrap(hash.digest()).getLong() >>> 2);
+        byte[] hash = ChecksumAlgorithm.SHA256.digest(name.getBytes(StandardCharsets.UTF_8));
+        return FIRST_POSITION + (ByteBuffer.wrap(hash).getLong() >>> 2);
     }
 }

@@ -3,6 +3,8 @@ package io.coffer.deploy.mount;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import io.coffer.common.concurrent.Threads;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -16,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
  * Mounts the shares as the top folders of one file system, for the rest of the process's life. The mount is in a namespace of the thread that makes
  * it. So only the programs that this thread starts can see it, and it vanishes with them.
  */
-public final class Mount {
+public final class Mount implements Measured {
     /** The user and group of all files, as whom NFS clients act. */
     public static final int OWNER = 65534;
 
@@ -32,6 +34,7 @@ public final class Mount {
 
     private final Native c = new Native();
     private final CompletableFuture<String> failure = new CompletableFuture<>();
+    private final Contents contents;
     private final Operations operations;
 
     /**
@@ -42,7 +45,8 @@ public final class Mount {
     public Mount(List<Export> exports, Path handles, Path spool) throws IOException {
         NodeTable table = new NodeTable(handles);
         Tree tree = new Tree(exports, table, Ticker.SYSTEM, InstantSource.system());
-        operations = new Operations(c, tree, new Contents(tree, table, spool));
+        contents = new Contents(tree, table, spool);
+        operations = new Operations(c, tree, contents);
         List<PartUpload> left = leftUploads(exports, table);
         Thread.startVirtualThread(() -> left.forEach(PartUpload::abort));
     }
@@ -83,6 +87,11 @@ public final class Mount {
             Threads.PLATFORM.unstarted("mount-" + i, () -> serve(session)).start();
         }
         return failure;
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return contents.metrics.metrics();
     }
 
     private void serve(long session) {

@@ -55,7 +55,7 @@ final class Names {
                             .putObject(
                                     put -> put.bucket(folders.bucket())
                                             .key(path)
-                                            .contentType(ContentTypes.of(path))
+                                            .contentType(ContentTypes.guess(path))
                                             .contentMD5(Folders.EMPTY_MD5)
                                             .ifNoneMatch("*"),
                                     RequestBody.empty()))

@@ -47,7 +47,7 @@ final class PartUpload {
         Folders folders = export.folders();
         String id = translate(() -> folders.s3()
                         .createMultipartUpload(create ->
-                                create.bucket(folders.bucket()).key(key).contentType(ContentTypes.of(key))))
+                                create.bucket(folders.bucket()).key(key).contentType(ContentTypes.guess(key))))
                 .uploadId();
         NodeTable.OpenUpload upload = new NodeTable.OpenUpload(export.name(), id, key);
         table.add(upload);

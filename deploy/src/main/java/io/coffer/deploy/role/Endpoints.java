@@ -1,6 +1,9 @@
 package io.coffer.deploy.role;
 
 import io.coffer.common.config.HostPort;
+import io.coffer.common.metric.Measured;
+import io.coffer.deploy.observe.Metrics;
+import io.coffer.gateway.api.admin.HealthService;
 import io.coffer.gateway.core.http.ExchangeHandler;
 import io.coffer.gateway.core.http.HttpErrorRenderer;
 import io.coffer.gateway.core.http.HttpLimits;
@@ -14,6 +17,8 @@ import java.util.Optional;
 
 /** Opens the admin endpoint that every process has, and builds the URLs of endpoints. */
 public final class Endpoints {
+    private static final int MAX_SCRAPERS = 64;
+
     private Endpoints() {}
 
     /** Opens an admin endpoint with its own threads. It serves HTTPS if there is a certificate. */
@@ -24,15 +29,26 @@ public final class Endpoints {
             int maxConnections,
             ExchangeHandler handler)
             throws IOException {
-        return register(
-                context,
-                "admin",
-                new HttpServer(
-                        new HttpServer.Settings(
-                                "admin", address.resolve(), tls, HttpLimits.DEFAULT.withMaxConnections(maxConnections)),
-                        handler,
-                        HttpErrorRenderer.PLAIN_TEXT,
-                        InstantSource.system()));
+        return register(context, "admin", open(address, tls, maxConnections, handler));
+    }
+
+    /** Opens an endpoint with only metrics and health, for a process that has no role. The caller closes the stack. */
+    public static void listenMetrics(HostPort address, Measured part, CloseStack resources) throws IOException {
+        Metrics metrics = resources.add(new Metrics());
+        metrics.observe(part);
+        resources.add(
+                open(address, Optional.empty(), MAX_SCRAPERS, new HealthService(Optional::empty, metrics::scrape)));
+    }
+
+    private static HttpServer open(
+            HostPort address, Optional<? extends TlsSource> tls, int maxConnections, ExchangeHandler handler)
+            throws IOException {
+        return new HttpServer(
+                new HttpServer.Settings(
+                        "admin", address.resolve(), tls, HttpLimits.DEFAULT.withMaxConnections(maxConnections)),
+                handler,
+                HttpErrorRenderer.PLAIN_TEXT,
+                InstantSource.system());
     }
 
     /** Has the process close the server and export its metrics. */

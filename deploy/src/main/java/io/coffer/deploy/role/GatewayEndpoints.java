@@ -93,7 +93,7 @@ public final class GatewayEndpoints {
                 gateway.s3(),
                 config,
                 parts);
-        gateway.servesS3At(s3.ports().getFirst());
+        gateway.addresses().servesS3At(s3.ports().getFirst());
         // Visitors are not asked for certificates, which browsers would answer with a dialogue.
         this.sites = ofSites.isEmpty()
                 ? Optional.empty()
@@ -113,7 +113,8 @@ public final class GatewayEndpoints {
                         gateway.swift(),
                         config,
                         parts));
-        swift.ifPresent(server -> gateway.servesSwiftAt(server.ports().getFirst(), swiftConfig.url()));
+        swift.ifPresent(
+                server -> gateway.addresses().servesSwiftAt(server.ports().getFirst(), swiftConfig.url()));
         Stream.concat(Stream.of(admin, s3), sites.stream())
                 .forEach(server -> gateway.certificates().include(() -> certificatesOf(server, gateway.domains())));
         parts.context().resources().add(parts.context().scheduler().start(acme.jobs()));

@@ -35,6 +35,7 @@ public final class SftpEndpoint {
         try {
             SftpServer server = context.resources().add(new SftpServer(address.resolve(), keys, gateway.sftp()));
             context.metrics().observe(server);
+            gateway.addresses().servesSftpAt(server.address().getPort());
             keys.forEach(pair -> LOG.info("SFTP has the host key {}", HostKeys.describe(pair)));
             return Optional.of(new HostPort(address.host(), server.address().getPort()));
         } catch (IOException e) {

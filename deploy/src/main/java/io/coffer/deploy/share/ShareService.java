@@ -1,5 +1,7 @@
 package io.coffer.deploy.share;
 
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import io.coffer.deploy.mount.Export;
 import io.coffer.deploy.mount.Mount;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
  * Runs the mount, Samba and Ganesha as a unit, which ends with any of them. Ganesha must not outlive the mount: only its restart tells NFS clients to
  * send the writes again that they have not committed.
  */
-public final class ShareService implements AutoCloseable {
+public final class ShareService implements AutoCloseable, Measured {
     private static final Duration START_TIME = Duration.ofMinutes(1);
     private static final Duration START_POLL = Duration.ofMillis(100);
 
@@ -31,6 +33,7 @@ public final class ShareService implements AutoCloseable {
 
     private final List<Process> servers = new CopyOnWriteArrayList<>();
     private final CompletableFuture<String> failure = new CompletableFuture<>();
+    private final MetricSet metrics = new MetricSet();
 
     /**
      * Returns when the servers take connections. They are killed when the calling thread ends.
@@ -48,7 +51,9 @@ public final class ShareService implements AutoCloseable {
         for (Map.Entry<String, ShareConfig> share : shares.entrySet()) {
             exports.add(share.getValue().export(share.getKey()));
         }
-        new Mount(exports, state.handles(), state.spool()).attach(state.mount()).thenAccept(failure::complete);
+        Mount mount = new Mount(exports, state.handles(), state.spool());
+        metrics.include(mount);
+        mount.attach(state.mount()).thenAccept(failure::complete);
         for (Daemon daemon : daemons) {
             Files.writeString(daemon.configurationFile(state), daemon.configuration(shares, state, graceSeconds));
             servers.add(launch(daemon, state));
@@ -88,6 +93,11 @@ public final class ShareService implements AutoCloseable {
                         daemon.program + " has not started. Its messages are above; it needs " + daemon.packages);
             }
         }
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 
     /** Waits until a part of the service ends, and returns the reason. */

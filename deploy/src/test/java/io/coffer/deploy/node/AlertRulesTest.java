@@ -74,9 +74,10 @@ class AlertRulesTest {
     @Tag(Suite.COUNTERPARTS)
     void prometheusFindsEveryMetricOfTheRulesInACluster(@TempDir Path directory) throws Exception {
         assumeTrue(Files.isExecutable(PROMETHEUS), "Prometheus is not installed");
-        // A healthy cluster has no failed request, so that selector is tried with the successful ones.
+        // A healthy cluster has no failed request, so that selector is tried with the successful ones. SharesIT scrapes
+        // a file gateway.
         List<String> selectors = all(
-                "\\b((?:coffer_\\w+|up(?=\\{))(?:\\{[^}]*})?)",
+                "\\b((?:coffer_(?!share_)\\w+|up(?=\\{))(?:\\{[^}]*})?)",
                 Files.readString(rules).replace("status=\"5xx\"", "status=\"2xx\""));
         try (SmallCluster cluster = new SmallCluster(directory)) {
             cluster.request("PUT", "/bucket", new byte[0]);

@@ -6,10 +6,13 @@ import static org.awaitility.Awaitility.await;
 import io.coffer.common.suite.GeneratedPage;
 import io.coffer.deploy.cli.admin.AdminClient;
 import io.coffer.deploy.config.AlarmsConfig;
+import io.coffer.deploy.mount.ShareMetrics;
+import io.coffer.deploy.observe.Metrics;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -127,6 +130,10 @@ class MetricsTest {
             scraped.append(metaserver).append(dataserver).append(gateway);
         }
 
+        try (Metrics shares = new Metrics()) {
+            shares.observe(new ShareMetrics(List.of("files"), directory));
+            scraped.append(shares.scrape());
+        }
         String page = Files.readString(checkout().resolve("docs/reference/metrics.md"), StandardCharsets.UTF_8);
         assertThat(all(DOCUMENTED, page)).isEqualTo(all(EXPORTED, scraped.toString()));
         GeneratedPage.assertCurrent("reference/metrics.md", withCurrentRows(page, scraped.toString()));

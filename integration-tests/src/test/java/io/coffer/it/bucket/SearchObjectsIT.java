@@ -138,6 +138,13 @@ class SearchObjectsIT {
                     .putObject(
                             put -> put.bucket(bucket).key("theirs").metadata(Map.of("author", "bob")),
                             RequestBody.empty());
+
+            allow(store, bucket, guest, "s3:GetObject", "*");
+            assertThat(search(guest, bucket, "prefix=open%2F&metadata=author").text())
+                    .as("the length of a page would tell of the objects that ACLs hide")
+                    .contains("AccessDenied", "object ACLs");
+            assertThat(search(guest, bucket, "prefix=open%2F&name=%2A").status())
+                    .isEqualTo(200);
         }
 
         assertThat(search(store, bucket, "metadata=author").elements("Key")).isEmpty();

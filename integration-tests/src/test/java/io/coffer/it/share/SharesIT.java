@@ -15,7 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -181,6 +183,31 @@ class SharesIT {
     }
 
     @Test
+    void aFileGetsTheTypeOfItsNameAndIsCounted() throws Exception {
+        List<String> series = List.of(
+                "coffer_share_written_bytes_total{share=\"files\"}",
+                "coffer_share_read_bytes_total{share=\"files\"}",
+                "coffer_share_commits_total{result=\"stored\",share=\"files\"}");
+        Map<String, Double> before = new HashMap<>();
+        for (String one : series) {
+            before.put(one, gateway.metric(one));
+        }
+        smb("mkdir counted");
+        put("counted/other", "other");
+        await().until(() -> smb("ls counted/*").contains("other"));
+
+        smb("put " + small + " counted/table.CSV; get counted/other " + temp.resolve("other"));
+
+        assertThat(store.s3()
+                        .headObject(head -> head.bucket(bucket).key("top/counted/table.CSV"))
+                        .contentType())
+                .isEqualTo("text/csv");
+        for (String one : series) {
+            assertThat(gateway.metric(one)).as(one).isGreaterThan(before.get(one));
+        }
+    }
+
+    @Test
     void aDocumentIsSavedAsOfficeDoes() throws Exception {
         put("office/report.docx", "old");
         byte[] folder = nfs.handle("files/office");
@@ -280,6 +307,10 @@ class SharesIT {
         await().untilAsserted(
                         () -> assertThat(gateway.smb("limited", "ls").require()).doesNotContain("beyond", "large"));
         assertThat(keys(limited, "")).isEmpty();
+        assertThat(gateway.metric("coffer_share_dropped_files_total{share=\"limited\"}"))
+                .isEqualTo(2);
+        assertThat(gateway.metric("coffer_share_commits_total{result=\"failed\",share=\"limited\"}"))
+                .isPositive();
         assertThat(store.s3().listMultipartUploads(list -> list.bucket(limited)).uploads())
                 .isEmpty();
 

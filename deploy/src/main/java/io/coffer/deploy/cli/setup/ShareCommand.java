@@ -1,11 +1,14 @@
 package io.coffer.deploy.cli.setup;
 
 import io.coffer.common.config.ConfigException;
+import io.coffer.common.config.HostPort;
 import io.coffer.deploy.cli.StopSignal;
 import io.coffer.deploy.config.SecretVariable;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.observe.ProcessLog;
 import io.coffer.deploy.observe.ServiceStatus;
+import io.coffer.deploy.role.CloseStack;
+import io.coffer.deploy.role.Endpoints;
 import io.coffer.deploy.share.ShareConfig;
 import io.coffer.deploy.share.ShareService;
 import io.coffer.deploy.share.StateDirectory;
@@ -258,6 +261,12 @@ public final class ShareCommand implements Callable<Integer> {
                         "The longest wait after a restart for NFS clients to reclaim their open files. Default: 90")
         private int graceSeconds = 90;
 
+        @Option(
+                names = "--metrics",
+                paramLabel = "HOST:PORT",
+                description = "The address of /metrics and /healthz. Default: COFFER_SHARE_METRICS, or none")
+        private @Nullable String metrics;
+
         @Override
         int run(ShareHost host, Dialogue dialogue)
                 throws SetupException, ConfigException, IOException, InterruptedException {
@@ -267,9 +276,17 @@ public final class ShareCommand implements Callable<Integer> {
             ProcessLog.takeOver();
             StateDirectory directory = new StateDirectory(state.toAbsolutePath().normalize());
             Map<String, ShareConfig> shares = host.requireShares();
+            Optional<HostPort> metricsAddress = Optional.ofNullable(metrics)
+                    .or(() -> Optional.ofNullable(parent.machine.environment().get("COFFER_SHARE_METRICS")))
+                    .filter(address -> !address.isEmpty())
+                    .map(HostPort::parse);
             AtomicBoolean stopping = new AtomicBoolean();
             try (StopSignal signal = StopSignal.listen(() -> ExitCode.OK);
+                    CloseStack monitoring = new CloseStack();
                     ShareService service = new ShareService()) {
+                if (metricsAddress.isPresent()) {
+                    Endpoints.listenMetrics(metricsAddress.get(), service, monitoring);
+                }
                 service.start(shares, directory, graceSeconds);
                 signal.ends(() -> {
                     stopping.set(true);

@@ -103,6 +103,14 @@ public final class Authorizer implements AccessCheck {
         return new FolderAccess(this, resources).allowsAll(request, actions, bucket, prefix);
     }
 
+    @Override
+    public boolean isBoundByObjectAcls(Request request, Bucket bucket) throws RequestException {
+        Target target = new Target.BucketTarget(bucket.name());
+        return cluster.lists(bucket) == AclMode.FULL
+                && ask(new AccessQuestion(request, Set.of("s3:PutBucketOwnershipControls"), target, bucket, null))
+                        == null;
+    }
+
     private static RequestException denied(String why) {
         return new RequestException(RequestError.ACCESS_DENIED).because(why);
     }

@@ -3,6 +3,7 @@ package io.coffer.gateway.access.auth;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.gateway.core.sender.Identity;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,13 @@ public record Credential(
 
     public boolean enabled() {
         return barred.isEmpty();
+    }
+
+    /** This or the previous one, if it is enabled, signs now and has this secret. The account may be disabled all the same. */
+    public Optional<Credential> provenBy(Secret given, long nowMillis) {
+        return signing(nowMillis).stream()
+                .filter(one -> one.enabled() && one.secret.equals(given))
+                .findFirst();
     }
 
     /** This and the previous one, as far as they sign now. */

@@ -91,10 +91,7 @@ public final class BrowserSessions {
     /** Begins a session for the holder of a permanent key. */
     public SignedIn withKey(String accessKey, Secret secret) throws RequestException {
         Optional<Credential> key = accessKey.length() > MAX_ACCESS_KEY ? Optional.empty() : credentials.find(accessKey);
-        Credential proven = key.stream()
-                .flatMap(found -> found.signing(clock.millis()).stream())
-                .filter(one -> one.enabled() && one.secret().equals(secret))
-                .findFirst()
+        Credential proven = key.flatMap(found -> found.provenBy(secret, clock.millis()))
                 .orElseThrow(() -> new RequestException(
                                 RequestError.ACCESS_DENIED, "The access key or the secret key is wrong.")
                         .because(

@@ -6,32 +6,64 @@ import io.coffer.gateway.core.http.HttpServer;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** The URL that S3 clients should use, as the console tells it. Thread-safe. */
-public final class S3Address {
-    private final String configured;
+/** The URLs that clients should use, as the console and sign-ins tell them. None ends in a slash. Thread-safe. */
+public final class ClientAddresses {
+    private static final Pattern HOST =
+            Pattern.compile("([A-Za-z0-9._-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}])(:[0-9]{1,5})?");
+
+    private final String configuredS3;
     private final List<String> domains;
-    private volatile Optional<HttpServer.Port> port = Optional.empty();
 
-    public S3Address(ConsoleSettings settings, List<String> domains) {
-        this.configured = settings.s3Url().replaceFirst("/$", "");
+    /** The ports are known only when the listeners are open. */
+    private volatile Optional<HttpServer.Port> s3 = Optional.empty();
+
+    private volatile Optional<HttpServer.Port> swift = Optional.empty();
+    private volatile String configuredSwift = "";
+    private volatile int sftp;
+
+    public ClientAddresses(ConsoleSettings settings, List<String> domains) {
+        this.configuredS3 = settings.s3Url().replaceFirst("/$", "");
         this.domains = List.copyOf(domains);
     }
 
-    /** The port is known only when the listener is open. */
-    public void listensAt(HttpServer.Port opened) {
-        port = Optional.of(opened);
+    public void servesS3At(HttpServer.Port port) {
+        s3 = Optional.of(port);
     }
 
-    /** The URL for the sender of a request, without a slash at its end; empty if this process serves no S3. */
-    public String forSenderOf(Headers headers) {
-        if (!configured.isEmpty()) {
-            return configured;
-        }
-        String host = domains.isEmpty()
-                ? Objects.requireNonNullElse(headers.first("Host"), "localhost").replaceFirst(":\\d*$", "")
-                : HostNames.normalize(domains.getFirst());
-        return port.map(known -> url(host, known)).orElse("");
+    /** @param url the URL to give to clients; empty for the host that they have asked, with this port */
+    public void servesSwiftAt(HttpServer.Port port, String url) {
+        configuredSwift = url.replaceFirst("/$", "");
+        swift = Optional.of(port);
+    }
+
+    public void servesSftpAt(int port) {
+        sftp = port;
+    }
+
+    /** The URL of S3 for the sender of a request; empty if this process serves no S3. */
+    public String s3(Headers request) {
+        String host = domains.isEmpty() ? hostOf(request) : HostNames.normalize(domains.getFirst());
+        return configuredS3.isEmpty() ? s3.map(port -> url(host, port)).orElse("") : configuredS3;
+    }
+
+    /** The same for Swift's API. */
+    public String swift(Headers request) {
+        return configuredSwift.isEmpty()
+                ? swift.map(port -> url(hostOf(request), port)).orElse("")
+                : configuredSwift;
+    }
+
+    /** The same for SFTP. */
+    public String sftp(Headers request) {
+        return sftp == 0 ? "" : "sftp://" + hostOf(request) + ":" + sftp;
+    }
+
+    private static String hostOf(Headers request) {
+        Matcher host = HOST.matcher(Objects.toString(request.first("Host"), ""));
+        return host.matches() ? host.group(1) : "localhost";
     }
 
     private static String url(String host, HttpServer.Port port) {

@@ -23,6 +23,9 @@ public interface AccessCheck {
     /** Whether policies allow the actions on every object that is or will be under a prefix, whatever its tags. */
     boolean allowsAll(Request request, Set<String> actions, Bucket bucket, String prefix) throws RequestException;
 
+    /** Whether object ACLs can keep objects of the bucket from the sender, who lacks the permission to disable them. */
+    boolean isBoundByObjectAcls(Request request, Bucket bucket) throws RequestException;
+
     /** Whether who asks for what isn't there may be told so. */
     boolean mayKnowWhatIsMissing(AccessQuestion question) throws RequestException;
 }

@@ -78,12 +78,12 @@ public record SftpLogins(Identities identities, Federation federation, InstantSo
     }
 
     private Optional<Identity.Signed> holderOf(String accessKey, Secret secret) throws RequestException {
-        return identities.credentials().find(accessKey).stream()
-                .flatMap(found -> found.signing(clock.millis()).stream())
-                .filter(one ->
-                        one.enabled() && one.account().enabled() && one.secret().equals(secret))
-                .map(Credential::identity)
-                .findFirst();
+        return identities
+                .credentials()
+                .find(accessKey)
+                .flatMap(found -> found.provenBy(secret, clock.millis()))
+                .filter(key -> key.account().enabled())
+                .map(Credential::identity);
     }
 
     /** The names of users may be e-mail addresses, so a name whose last part is no account belongs to the root account. */

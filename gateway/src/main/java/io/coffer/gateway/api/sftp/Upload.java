@@ -10,9 +10,9 @@ import io.coffer.gateway.api.files.FileEntry;
 import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.files.FileException.Reason;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.website.ContentTypes;
 import java.io.ByteArrayInputStream;
 import java.io.SequenceInputStream;
-import java.net.URLConnection;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -180,7 +180,7 @@ final class Upload implements SftpFiles.Handle {
                 translate(() -> s3.putObject(
                         object -> object.bucket(path.bucket())
                                 .key(path.key())
-                                .contentType(contentType())
+                                .contentType(ContentTypes.guess(path.key()))
                                 .ifMatch(ifMatch)
                                 .ifNoneMatch(ifNoneMatch)
                                 .contentMD5(md5()),
@@ -256,7 +256,7 @@ final class Upload implements SftpFiles.Handle {
         }
         if (uploadId == null) {
             uploadId = translate(() -> s3.createMultipartUpload(upload ->
-                            upload.bucket(path.bucket()).key(path.key()).contentType(contentType())))
+                            upload.bucket(path.bucket()).key(path.key()).contentType(ContentTypes.guess(path.key()))))
                     .uploadId();
         }
         int number = parts.size() + 1;
@@ -278,7 +278,7 @@ final class Upload implements SftpFiles.Handle {
                 () -> new SequenceInputStream(Collections.enumeration(
                         pieces.stream().map(ByteArrayInputStream::new).toList())),
                 partBytes,
-                contentType());
+                ContentTypes.guess(path.key()));
     }
 
     /** A bucket with a default retention refuses uploads without a digest. */
@@ -286,11 +286,6 @@ final class Upload implements SftpFiles.Handle {
         Checksummer sum = ChecksumAlgorithm.MD5.newChecksummer();
         pieces.forEach(piece -> sum.update(ByteBuffer.wrap(piece)));
         return Base64.getEncoder().encodeToString(sum.digest());
-    }
-
-    private String contentType() {
-        return Objects.requireNonNullElse(
-                URLConnection.guessContentTypeFromName(path.key()), "application/octet-stream");
     }
 
     private interface Step {

@@ -1,7 +1,10 @@
 package io.coffer.gateway.api.swift;
 
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketDocumentReply;
+import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.identity.EntityLimits;
 import io.coffer.gateway.access.request.AccessQuestion;
@@ -9,10 +12,13 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.WriteConditions;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
 import io.coffer.gateway.core.policy.BucketPolicy;
+import io.coffer.gateway.store.metadata.Refusals;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -22,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -33,6 +40,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class ContainerAcls {
     private static final int MAX_ELEMENTS = 25;
+    private static final int MAX_ATTEMPTS = 8;
     private static final String EVERYBODY = ".r:*";
     private static final String LISTINGS = ".rlistings";
     private static final String ANY = "*";
@@ -140,9 +148,34 @@ final class ContainerAcls {
         return given.isObject() ? List.of(given) : given.valueStream().toList();
     }
 
-    /** Replaces the statements of these lists, and keeps all others. */
+    /** Replaces the statements of these lists, and keeps all others, also those of a simultaneous change. */
     void change(Call call, Account owner, Bucket bucket, Map<Kind, List<String>> lists) throws RequestException {
-        ObjectNode policy = read(call, bucket);
+        requireMayRead(call, bucket);
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            try {
+                rewrite(call, owner, bucket, lists, parts.bucketService().stored(bucket, DocumentKind.POLICY));
+                return;
+            } catch (RefusedException e) {
+                throw Refusals.toS3(e);
+            } catch (RequestException e) {
+                if (e.error() != RequestError.PRECONDITION_FAILED) {
+                    throw e;
+                }
+            }
+        }
+        throw new RequestException(RequestError.SERVICE_UNAVAILABLE, "The policy of the bucket is changed too often.");
+    }
+
+    private void rewrite(
+            Call call,
+            Account owner,
+            Bucket bucket,
+            Map<Kind, List<String>> lists,
+            @Nullable BucketDocumentReply stored)
+            throws RequestException {
+        ObjectNode policy = stored == null
+                ? JsonNodeFactory.instance.objectNode().put("Version", "2012-10-17")
+                : parse(stored.content());
         List<JsonNode> before = statements(policy);
         ArrayNode statements = policy.putArray("Statement");
         before.stream()
@@ -172,14 +205,15 @@ final class ContainerAcls {
                 }
             }
         }
-        if (!statements.isEmpty()) {
-            S3Call.of(call, "PUT", bucket, "")
-                    .parameter("policy", "")
-                    .sending(Texts.utf8(policy.toString()))
-                    .run();
-        } else if (!before.isEmpty()) {
-            S3Call.of(call, "DELETE", bucket, "").parameter("policy", "").run();
+        if (statements.isEmpty() && stored == null) {
+            return;
         }
+        S3Call write = statements.isEmpty()
+                ? S3Call.of(call, "DELETE", bucket, "")
+                : S3Call.of(call, "PUT", bucket, "").sending(Texts.utf8(policy.toString()));
+        write.parameter("policy", "")
+                .header(WriteConditions.IF_POLICY_REVISION, Long.toString(stored == null ? 0 : stored.revision()))
+                .run();
     }
 
     private static List<String> actions(Kind kind, String element) {
@@ -190,19 +224,23 @@ final class ContainerAcls {
         };
     }
 
-    private static ObjectNode read(Call call, Bucket bucket) throws RequestException {
+    /** The answer itself is of no use, because it may come from a cache. */
+    private static void requireMayRead(Call call, Bucket bucket) throws RequestException {
         try {
-            return (ObjectNode) JsonReader.tree(S3Call.of(call, "GET", bucket, "")
-                    .parameter("policy", "")
-                    .run()
-                    .text());
-        } catch (JsonException e) {
-            throw Texts.invalid("The policy of the bucket is not strict JSON, so it can only be changed through S3.");
+            S3Call.of(call, "GET", bucket, "").parameter("policy", "").run();
         } catch (RequestException e) {
             if (e.error() != RequestError.NO_SUCH_BUCKET_POLICY) {
                 throw e;
             }
-            return JsonNodeFactory.instance.objectNode().put("Version", "2012-10-17");
+        }
+    }
+
+    private static ObjectNode parse(ByteBuffer policy) throws RequestException {
+        try {
+            return (ObjectNode) JsonReader.tree(
+                    StandardCharsets.UTF_8.decode(policy.duplicate()).toString());
+        } catch (JsonException e) {
+            throw Texts.invalid("The policy of the bucket is not strict JSON, so it can only be changed through S3.");
         }
     }
 

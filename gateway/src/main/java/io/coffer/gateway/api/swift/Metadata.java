@@ -131,10 +131,10 @@ record Metadata(String name, Map<String, String> values, Map<String, String> key
     }
 
     void write(String prefix, Call call, Account account, Headers.Builder headers) {
-        values.forEach((key, value) -> headers.add(prefix + Texts.capitalized(key), Texts.asHeader(value)));
+        values.forEach((key, value) -> headers.add(prefix + Headers.capitalized(key), Texts.asHeader(value)));
         linkKeys(account, call.parts.sealer()).forEach((key, found) -> {
             if (found.isShownTo(call.client().identity())) {
-                headers.add(prefix + Texts.capitalized(key), Texts.asHeader(found.secret()));
+                headers.add(prefix + Headers.capitalized(key), Texts.asHeader(found.secret()));
             }
         });
     }

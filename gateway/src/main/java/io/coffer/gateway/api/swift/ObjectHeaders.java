@@ -12,7 +12,6 @@ import io.coffer.gateway.feature.website.ContentTypes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -56,7 +55,7 @@ final class ObjectHeaders {
         Metadata.checkCount(headers.keySet().stream()
                 .filter(name -> name.startsWith(UserMetadata.PREFIX))
                 .count());
-        String guessed = Objects.requireNonNullElse(ContentTypes.of(key), "application/octet-stream");
+        String guessed = ContentTypes.guess(key);
         String type = call.header(CONTENT_TYPE).isEmpty()
                 ? kept.headers().getOrDefault(CONTENT_TYPE, guessed)
                 : call.header(CONTENT_TYPE);
@@ -79,10 +78,10 @@ final class ObjectHeaders {
         if (disposition != null) {
             stored.put("content-disposition", disposition);
         }
-        CONTENT.forEach(name -> headers.addIfPresent(Texts.capitalized(name), stored.get(name)));
+        CONTENT.forEach(name -> headers.addIfPresent(Headers.capitalized(name), stored.get(name)));
         version.attributes().userMetadata().forEach((name, value) -> {
             if (!link || name.startsWith("public-")) {
-                headers.add(Texts.capitalized(META + name), Texts.asHeader(value));
+                headers.add(Headers.capitalized(META + name), Texts.asHeader(value));
             }
         });
         switch (Manifest.of(version)) {

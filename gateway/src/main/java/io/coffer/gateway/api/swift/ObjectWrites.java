@@ -34,6 +34,9 @@ import tools.jackson.databind.JsonNode;
 
 /** Stores, copies, changes and deletes objects. Thread-safe. */
 final class ObjectWrites {
+    /** How often a change of metadata is tried while others replace the object. */
+    private static final int MAX_ATTEMPTS = 8;
+
     private final ObjectService objects;
     private final ContainerNames names;
     private final StaticManifests manifests;
@@ -201,7 +204,7 @@ final class ObjectWrites {
                 .add("X-Copied-From-Last-Modified", Texts.date(source.modifiedMillis()));
         UserMetadata.parse(to.attributes())
                 .forEach((name, value) ->
-                        headers.add("X-Object-Meta-" + Texts.capitalized(name), Texts.asHeader(value)));
+                        headers.add("X-Object-Meta-" + Headers.capitalized(name), Texts.asHeader(value)));
         created(call, etag, headers);
     }
 
@@ -218,45 +221,46 @@ final class ObjectWrites {
     /** Replaces the metadata by a copy of the object onto itself, which shares its bytes. As in Swift, the permission to write is enough. */
     void post(Call call, Account account, Address address) throws RequestException {
         Destination to = destination(call, account, address, ObjectAttributes.EMPTY);
-        boolean retypes = !call.header(ObjectHeaders.CONTENT_TYPE).isEmpty();
-        Manifest.Dynamic dynamic = dynamicIn(call);
         S3Call.of(call, "PUT", to.bucket(), address.object())
                 .named("CopyObject")
                 .headers(to.attributes())
                 .sending(new byte[0])
                 .run((request, _) -> {
-                    Bucket bucket = Objects.requireNonNull(request.authorizedBucket());
-                    ObjectVersion current = objects.lookup().find(bucket, address.object(), VersionSelector.LATEST);
-                    if (current == null) {
-                        throw new RequestException(RequestError.NO_SUCH_KEY);
-                    }
-                    if (dynamic != null && Manifest.of(current) instanceof Manifest.Static) {
-                        throw Texts.invalid("An object cannot be both kinds of large object.");
-                    }
-                    ObjectAttributes before = current.attributes();
-                    ObjectAttributes given = request.write().attributes();
-                    Map<String, String> headers = new HashMap<>(before.headers());
-                    ObjectHeaders.CONTENT.forEach(headers::remove);
-                    given.headers().forEach((name, value) -> {
-                        if (retypes || !name.equals(ObjectHeaders.CONTENT_TYPE)) {
-                            headers.put(name, value);
+                    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+                        if (replaceMetadata(call, request, to)) {
+                            return S3Response.empty(200, Headers.EMPTY);
                         }
-                    });
-                    headers.putAll(marks(call, request, to, dynamic));
-                    ObjectAttributes after = new ObjectAttributes(
-                            headers,
-                            given.userMetadata(),
-                            before.tags(),
-                            VersionLock.NONE,
-                            before.acl(),
-                            before.encryption());
-                    if (!objects.replaceAttributes(bucket, objects.lookup().withBytes(bucket, current), after)) {
-                        throw new RequestException(
-                                RequestError.SERVICE_UNAVAILABLE, "The object has just been replaced.");
                     }
-                    return S3Response.empty(200, Headers.EMPTY);
+                    throw new RequestException(RequestError.SERVICE_UNAVAILABLE, "The object is replaced too often.");
                 });
         call.reply(202, Headers.EMPTY);
+    }
+
+    /** Returns false if the object was replaced meanwhile. */
+    private boolean replaceMetadata(Call call, Request request, Destination to) throws RequestException {
+        Bucket bucket = Objects.requireNonNull(request.authorizedBucket());
+        ObjectVersion current = objects.lookup().find(bucket, to.address().object(), VersionSelector.LATEST);
+        if (current == null) {
+            throw new RequestException(RequestError.NO_SUCH_KEY);
+        }
+        Manifest.Dynamic dynamic = dynamicIn(call);
+        if (dynamic != null && Manifest.of(current) instanceof Manifest.Static) {
+            throw Texts.invalid("An object cannot be both kinds of large object.");
+        }
+        boolean retypes = !call.header(ObjectHeaders.CONTENT_TYPE).isEmpty();
+        ObjectAttributes before = current.attributes();
+        ObjectAttributes given = request.write().attributes();
+        Map<String, String> headers = new HashMap<>(before.headers());
+        ObjectHeaders.CONTENT.forEach(headers::remove);
+        given.headers().forEach((name, value) -> {
+            if (retypes || !name.equals(ObjectHeaders.CONTENT_TYPE)) {
+                headers.put(name, value);
+            }
+        });
+        headers.putAll(marks(call, request, to, dynamic));
+        ObjectAttributes after = new ObjectAttributes(
+                headers, given.userMetadata(), before.tags(), VersionLock.NONE, before.acl(), before.encryption());
+        return objects.replaceAttributes(bucket, objects.lookup().withBytes(bucket, current), after);
     }
 
     /** Unlike in S3, a missing object is an error. */

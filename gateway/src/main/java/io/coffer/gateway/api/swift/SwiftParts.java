@@ -2,6 +2,7 @@ package io.coffer.gateway.api.swift;
 
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.auth.ResourceFacts;
+import io.coffer.gateway.access.browser.ClientAddresses;
 import io.coffer.gateway.access.federation.KeystoneLogins;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.request.AccessCheck;
@@ -21,6 +22,7 @@ public record SwiftParts(
         S3Bridge bridge,
         Identities identities,
         KeystoneLogins cloud,
+        ClientAddresses addresses,
         AccessCheck access,
         ResourceFacts facts,
         MetadataService metadata,

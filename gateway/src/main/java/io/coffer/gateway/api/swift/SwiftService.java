@@ -12,19 +12,14 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.ExchangeHandler;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.HttpServer;
 import io.coffer.gateway.core.sender.Identity;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,8 +27,6 @@ import org.slf4j.LoggerFactory;
 public final class SwiftService implements ExchangeHandler, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(SwiftService.class);
     private static final Set<String> SIGN_IN = Set.of("/auth", "/auth/", "/auth/v1.0", "/auth/v1.0/", "/v1.0");
-    private static final Pattern HOST =
-            Pattern.compile("([A-Za-z0-9._-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}])(:[0-9]{1,5})?");
     private static final int MAX_ACCOUNT_NAME = 64;
 
     private final MetricSet metrics = new MetricSet();
@@ -53,9 +46,6 @@ public final class SwiftService implements ExchangeHandler, Measured {
     private final ObjectReads reads;
     private final ObjectWrites writes;
     private final Deletions deletions;
-    private volatile @Nullable Listener listener;
-
-    private record Listener(HttpServer.Port port, String url) {}
 
     public SwiftService(SwiftParts parts) {
         this.parts = parts;
@@ -73,23 +63,10 @@ public final class SwiftService implements ExchangeHandler, Measured {
         this.deletions = new Deletions(names, containers, writes, manifests);
     }
 
-    /** @param url that clients are given; empty for the host that they have asked, with this port */
-    public void listensAt(HttpServer.Port port, String url) {
-        listener = new Listener(port, url.replaceFirst("/$", ""));
-    }
-
     /** The URL of an account for the sender of a request to any address of this process; empty if it does not serve Swift's API. */
     public String urlOf(AccountId account, Headers request) {
-        Listener known = listener;
-        if (known == null) {
-            return "";
-        }
-        Matcher host = HOST.matcher(Objects.toString(request.first("Host"), ""));
-        String base = known.url().isEmpty()
-                ? (known.port().secure() ? "https://" : "http://") + (host.matches() ? host.group(1) : "localhost")
-                        + ":" + known.port().address().getPort()
-                : known.url();
-        return base + Address.VERSION + Address.PREFIX + account.value();
+        String base = parts.addresses().swift(request);
+        return base.isEmpty() ? "" : base + Address.VERSION + Address.PREFIX + account.value();
     }
 
     @Override
@@ -142,7 +119,7 @@ public final class SwiftService implements ExchangeHandler, Measured {
     private void serve(Call call, Address address) throws RequestException, IOException {
         String level =
                 address.container().isEmpty() ? "Account" : address.object().isEmpty() ? "Container" : "Object";
-        call.event.operation(Texts.capitalized(call.method().toLowerCase(Locale.ROOT)) + level);
+        call.event.operation(Headers.capitalized(call.method().toLowerCase(Locale.ROOT)) + level);
         String token = call.header("X-Auth-Token", "X-Storage-Token");
         boolean link = TemporaryLinks.isIn(call) && !call.method().equals("OPTIONS");
         if (!token.isEmpty() && !link) {

@@ -1,13 +1,11 @@
 package io.coffer.gateway.api.swift;
 
-import io.coffer.common.checksum.Checksummer;
-import io.coffer.common.checksum.Md5;
+import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.HttpDate;
 import io.coffer.gateway.core.header.UriEncoding;
 import io.coffer.gateway.core.header.UserMetadata;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -55,17 +53,6 @@ final class Texts {
                 : new String(utf8(text), StandardCharsets.ISO_8859_1);
     }
 
-    /** {@code Temp-Url-Key} for {@code temp-url-key}. */
-    static String capitalized(String name) {
-        char[] letters = name.toCharArray();
-        for (int i = 0; i < letters.length; i++) {
-            if (i == 0 || letters[i - 1] == '-') {
-                letters[i] = Character.toUpperCase(letters[i]);
-            }
-        }
-        return new String(letters);
-    }
-
     static boolean isTrue(@Nullable String value) {
         return value != null && TRUE.contains(value.toLowerCase(Locale.ROOT));
     }
@@ -77,9 +64,7 @@ final class Texts {
     }
 
     static String md5(String text) {
-        Checksummer md5 = Md5.newChecksummer();
-        md5.update(ByteBuffer.wrap(utf8(text)));
-        return HexFormat.of().formatHex(md5.digest());
+        return HexFormat.of().formatHex(ChecksumAlgorithm.MD5.digest(utf8(text)));
     }
 
     static String listed(long millis) {

@@ -104,11 +104,11 @@ final class Tokens {
     }
 
     private Sessions.Issued withKey(Call call, String accessKey, String secret) throws RequestException {
-        Identity.Signed holder = identities.credentials().find(accessKey).stream()
-                .flatMap(key -> key.signing(call.nowMillis).stream())
-                .filter(key -> key.enabled() && key.secret().equals(Secret.of(secret)))
+        Identity.Signed holder = identities
+                .credentials()
+                .find(accessKey)
+                .flatMap(key -> key.provenBy(Secret.of(secret), call.nowMillis))
                 .map(Credential::identity)
-                .findFirst()
                 .orElseThrow(
                         () -> unauthorized("the access key is unknown, disabled or expired, or the secret is wrong"));
         identities.uses().note(holder, call.exchange.peer().address(), "swift", call.nowMillis);

@@ -16,6 +16,17 @@ public final class Headers implements Iterable<Header> {
         this.lines = List.copyOf(lines);
     }
 
+    /** {@code Temp-Url-Key} for {@code temp-url-key}. */
+    public static String capitalized(String name) {
+        char[] letters = name.toCharArray();
+        for (int i = 0; i < letters.length; i++) {
+            if (i == 0 || letters[i - 1] == '-') {
+                letters[i] = Character.toUpperCase(letters[i]);
+            }
+        }
+        return new String(letters);
+    }
+
     /** Headers from name, value, name, value… */
     public static Headers of(String... namesAndValues) {
         Builder builder = new Builder();

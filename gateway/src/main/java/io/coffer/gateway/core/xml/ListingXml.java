@@ -9,6 +9,7 @@ import io.coffer.gateway.core.header.TagSet;
 import io.coffer.gateway.core.header.TaggingHeader;
 import io.coffer.gateway.core.header.UriEncoding;
 import io.coffer.gateway.core.header.UserMetadata;
+import io.coffer.gateway.core.http.Headers;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -70,7 +71,9 @@ final class ListingXml {
         if (attributes.headers().size() > classes || !attributes.userMetadata().isEmpty()) {
             Map<String, String> all = new TreeMap<>(attributes.headers());
             all.remove(STORAGE_CLASS);
-            attributes.userMetadata().forEach((name, value) -> all.put(canonical(UserMetadata.PREFIX + name), value));
+            attributes
+                    .userMetadata()
+                    .forEach((name, value) -> all.put(Headers.capitalized(UserMetadata.PREFIX + name), value));
             all.keySet().removeIf(ELEMENT_NAME.asMatchPredicate().negate());
             xml.open("UserMetadata");
             all.forEach((name, value) ->
@@ -80,15 +83,6 @@ final class ListingXml {
         if (!attributes.tags().isEmpty()) {
             xml.element("UserTags", TaggingHeader.format(new TagSet(new TreeMap<>(attributes.tags()))));
         }
-    }
-
-    /** The spelling of headers in Go, by which {@code mc} looks them up. */
-    private static String canonical(String name) {
-        char[] letters = name.toCharArray();
-        for (int i = 0; i < letters.length; i++) {
-            letters[i] = i == 0 || letters[i - 1] == '-' ? Character.toUpperCase(letters[i]) : letters[i];
-        }
-        return new String(letters);
     }
 
     static String storageClass(ObjectVersion object) {

@@ -27,7 +27,7 @@ public record Disclosure(Permissions permissions) {
 
     /** One sender's permissions on the objects of one bucket. */
     public interface Permissions {
-        /** Whether policies allow the action on every object that is or will be under the prefix. */
+        /** Whether policies allow the action on every object that is or will be under the prefix. AccessDenied if they cannot tell. */
         boolean allowsAll(String action, String prefix) throws RequestException;
 
         /** Null if the action is not allowed. */
@@ -41,6 +41,11 @@ public record Disclosure(Permissions permissions) {
         return new Disclosure(new Permissions() {
             @Override
             public boolean allowsAll(String action, String prefix) throws RequestException {
+                if (access.isBoundByObjectAcls(plain, bucket)) {
+                    throw new RequestException(
+                            RequestError.ACCESS_DENIED,
+                            "This bucket has object ACLs, so only those who may change its ownership controls can search it by tags or metadata.");
+                }
                 return access.allowsAll(plain, Set.of(action), bucket, prefix);
             }
 

@@ -1,9 +1,11 @@
 package io.coffer.gateway.feature.website;
 
+import java.net.URLConnection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The content types that browsers need for the files of a site, by the endings of their names. */
@@ -54,6 +56,16 @@ public final class ContentTypes {
     public static @Nullable String of(String key) {
         List<String> types = typesOf(key);
         return types.isEmpty() ? null : types.getFirst();
+    }
+
+    /** The type for a file that arrives without one. It knows more endings than those of sites. */
+    public static String guess(String key) {
+        String known = of(key);
+        return known != null
+                ? known
+                : Objects.requireNonNullElse(
+                        URLConnection.guessContentTypeFromName(key.substring(Math.max(0, key.lastIndexOf('.')))),
+                        "application/octet-stream");
     }
 
     /** The type that a file should have in place of the stored one, with its parameters kept; null if the stored one will do. */

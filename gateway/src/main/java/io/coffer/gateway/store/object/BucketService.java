@@ -292,17 +292,26 @@ public final class BucketService {
             try {
                 BucketDocumentReply before = stored(bucket, kind);
                 ByteBuffer after = change.of(before == null ? null : before.content());
-                Bucket changed = metadata.submit(new BucketCommand.SetBucketDocument(
-                                bucket.id(), kind, after, before == null ? 0 : before.revision()))
-                        .bucket();
-                buckets.put(changed);
-                return changed;
+                return replace(bucket, kind, after, before == null ? 0 : before.revision());
             } catch (RefusedException e) {
                 if (e.refusal() != Refusal.STALE_EPOCH || attempt == MAX_ATTEMPTS) {
                     throw Refusals.toS3(e);
                 }
             }
         }
+    }
+
+    /**
+     * Stores or removes a document. The refusal is STALE_EPOCH if the stored one has another revision.
+     *
+     * @param revision 0 if there must be no document
+     */
+    public Bucket replace(Bucket bucket, DocumentKind kind, @Nullable ByteBuffer content, long revision)
+            throws RefusedException, RequestException {
+        Bucket changed = metadata.submit(new BucketCommand.SetBucketDocument(bucket.id(), kind, content, revision))
+                .bucket();
+        buckets.put(changed);
+        return changed;
     }
 
     /** The tenant in which the bucket's owner looks names up; empty for none. */

@@ -1,6 +1,7 @@
 package io.coffer.gateway.store.object;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
@@ -248,6 +249,10 @@ public final class ObjectService {
     public boolean replaceAttributes(Bucket bucket, ObjectVersion version, ObjectAttributes attributes)
             throws RequestException {
         String key = version.key();
+        // A newer version can have the same ETag and other attributes.
+        long current = metadata.hasReached(KnownVersions.DISK_FAULTS)
+                ? version.version().sequence()
+                : 0;
         try {
             metadata.submit(
                     bucket,
@@ -261,7 +266,7 @@ public final class ObjectService {
                             version.checksum(),
                             attributes,
                             new Payload.Shared(partition, key, version.version(), 0, version.size()),
-                            new WriteCondition(List.of(version.etag()), List.of()),
+                            new WriteCondition(List.of(version.etag()), List.of(), current),
                             bucket.versioning()));
             return true;
         } catch (RefusedException e) {

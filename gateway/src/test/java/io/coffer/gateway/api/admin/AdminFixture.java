@@ -24,8 +24,8 @@ import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.auth.StoredFacts;
 import io.coffer.gateway.access.browser.BrowserSessions;
+import io.coffer.gateway.access.browser.ClientAddresses;
 import io.coffer.gateway.access.browser.ConsoleSettings;
-import io.coffer.gateway.access.browser.S3Address;
 import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.federation.Sources;
 import io.coffer.gateway.access.identity.AccountKeys;
@@ -219,7 +219,7 @@ abstract class AdminFixture {
             identities,
             new Federation(Sources.NONE, Outbound.of(List.of(), List.of()), identities, events::add, clock),
             browsers,
-            new S3Address(new ConsoleSettings(), List.of()),
+            new ClientAddresses(new ConsoleSettings(), List.of()),
             new StoredFacts(
                     metadata,
                     new BucketDocuments(metadata, new BucketCache(metadata, clock)),

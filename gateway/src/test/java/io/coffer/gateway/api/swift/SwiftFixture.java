@@ -33,8 +33,10 @@ abstract class SwiftFixture {
     void start() throws Exception {
         store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
         store.gateway = store.newGateway();
-        store.gateway.servesSwiftAt(
-                new HttpServer.Port(new InetSocketAddress(InetAddress.getLoopbackAddress(), 8080), false), "");
+        store.gateway
+                .addresses()
+                .servesSwiftAt(
+                        new HttpServer.Port(new InetSocketAddress(InetAddress.getLoopbackAddress(), 8080), false), "");
         s3 = store.newAccount("team");
         team = signIn(s3.account, "");
         other = signIn(store.newAccount("other").account, "");

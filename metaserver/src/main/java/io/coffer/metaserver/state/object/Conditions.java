@@ -25,13 +25,14 @@ public final class Conditions {
     }
 
     private static void checkMatch(WriteCondition condition, @Nullable StoredVersion version) throws RefusedException {
-        if (condition.ifMatch().isEmpty()) {
+        if (condition.ifMatch().isEmpty() && condition.ifVersion() == 0) {
             return;
         }
         if (version == null) {
             throw new RefusedException(Refusal.NO_SUCH_KEY);
         }
-        if (!contains(condition.ifMatch(), version)) {
+        if (!condition.ifMatch().isEmpty() && !contains(condition.ifMatch(), version)
+                || condition.ifVersion() != 0 && condition.ifVersion() != version.sequence()) {
             throw new RefusedException(Refusal.PRECONDITION_FAILED, version.etag());
         }
     }

@@ -151,7 +151,7 @@ final class LinkOperations {
     /** A link leads to the bucket's delivery host, or to the S3 address if it has none. */
     private String url(AdminRequest request, Callers.Call call, ListedLink link) throws AdminException {
         String key = link.pass().path();
-        String s3 = parts.s3Address().forSenderOf(request.signed().headers());
+        String s3 = parts.addresses().s3(request.signed().headers());
         return s3.isEmpty()
                         || parts.delivery()
                                 .addresses()

@@ -6,7 +6,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.access.browser.BrowserSessions;
-import io.coffer.gateway.access.browser.S3Address;
+import io.coffer.gateway.access.browser.ClientAddresses;
 import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Identities;
@@ -73,7 +73,7 @@ public record AdminParts(
         Identities identities,
         Federation federation,
         BrowserSessions browsers,
-        S3Address s3Address,
+        ClientAddresses addresses,
         ResourceFacts resources,
         ProfileChanges profiles,
         NewBuckets newBuckets,

@@ -47,6 +47,13 @@ final class SessionOperations {
             List<String> routes,
 
             @Meaning("The URL that S3 clients should use.") String s3Address,
+
+            @Meaning("The URL of Swift's API. Empty if this process does not serve it.")
+            String swiftAddress,
+
+            @Meaning("The URL of SFTP. Empty if this process does not serve it.")
+            String sftpAddress,
+
             @Meaning("The default comes first.") List<String> regions,
 
             @Meaning("How often an open page should call RenewSession.")
@@ -84,7 +91,9 @@ final class SessionOperations {
                 session.map(SignedIn::id).orElse(""),
                 session.map(SignedIn::holder).orElse(""),
                 Offers.of(routes, caller, parts.identities().access()),
-                parts.s3Address().forSenderOf(request.signed().headers()),
+                parts.addresses().s3(request.signed().headers()),
+                parts.addresses().swift(request.signed().headers()),
+                parts.addresses().sftp(request.signed().headers()),
                 Stream.concat(Stream.of(regions.standard()), regions.named().stream())
                         .distinct()
                         .toList(),

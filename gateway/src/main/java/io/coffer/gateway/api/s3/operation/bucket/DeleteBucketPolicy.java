@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.s3.operation.bucket;
 
-import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.Operation;
@@ -38,7 +37,7 @@ public final class DeleteBucketPolicy implements Operation {
 
     @Override
     public S3Response handle(Request request) throws RequestException {
-        changes.remove(Policies.ownersBucket(buckets, request), DocumentKind.POLICY);
+        Policies.store(changes, request, Policies.ownersBucket(buckets, request), null);
         return S3Response.empty(NO_CONTENT, Headers.EMPTY);
     }
 }

@@ -1,7 +1,6 @@
 package io.coffer.gateway.api.s3.operation.bucket;
 
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.access.grants.KnownAccounts;
 import io.coffer.gateway.access.request.Documents;
 import io.coffer.gateway.access.request.PublicBlocks;
@@ -60,7 +59,7 @@ public final class PutBucketPolicy implements Operation {
         Bucket bucket = Policies.ownersBucket(buckets, request);
         if (MinioDialect.meansNoPolicy(
                 StandardCharsets.UTF_8.decode(document.duplicate()).toString())) {
-            changes.remove(bucket, DocumentKind.POLICY);
+            Policies.store(changes, request, bucket, null);
             return S3Response.empty(NO_CONTENT, Headers.EMPTY);
         }
         BucketPolicy policy = BucketPolicy.parse(document, bucket);
@@ -81,7 +80,7 @@ public final class PutBucketPolicy implements Operation {
                     .because(
                             "the policy is public, and a public-access block (BlockPublicPolicy) or s3.public-access forbids that");
         }
-        changes.put(bucket, DocumentKind.POLICY, policy.toBytes());
+        Policies.store(changes, request, bucket, policy.toBytes());
         return S3Response.empty(NO_CONTENT, Headers.EMPTY);
     }
 }

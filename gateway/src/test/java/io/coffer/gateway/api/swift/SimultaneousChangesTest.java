@@ -1,0 +1,67 @@
+package io.coffer.gateway.api.swift;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.metaserver.memory.Interceptor;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Swift's changes of a part of an object or a policy, while another client replaces the whole. */
+class SimultaneousChangesTest extends SwiftFixture {
+    private static final String DENIAL =
+            "{\"Statement\":{\"Sid\":\"Secret\",\"Effect\":\"Deny\",\"Principal\":\"*\",\"Action\":\"s3:GetObject\",\"Resource\":\"arn:aws:s3:::box/secret\"}}";
+
+    @BeforeEach
+    void container() {
+        team.put("/box", "");
+    }
+
+    private void beforeTheNext(Class<?> command, Runnable rival) {
+        store.metadata.intercept(
+                Interceptor.before(_ -> rival.run()).times(1).when(call -> command.isInstance(call.message())));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Enabled", "Suspended"})
+    void aPostAppliesToTheManifestThatHasJustArrived(String versioning) {
+        s3.ok(
+                "PUT",
+                "/box?versioning",
+                "<VersioningConfiguration><Status>" + versioning + "</Status></VersioningConfiguration>");
+        team.put("/box/old/1", "old");
+        team.put("/box/new/1", "new");
+        team.put("/box/large", "", "X-Object-Manifest", "box/old/");
+        beforeTheNext(ObjectCommand.PutObject.class, () -> team.put("/box/large", "", "X-Object-Manifest", "box/new/"));
+
+        team.expect(202, "POST", "/box/large", "", "X-Object-Meta-Colour", "red");
+
+        assertThat(team.get("/box/large")).isEqualTo("new");
+        assertThat(team.header("/box/large", "X-Object-Meta-Colour")).isEqualTo("red");
+    }
+
+    @Test
+    void aNewAclKeepsThePolicyThatHasJustArrived() {
+        team.put("/box/open", "open");
+        team.put("/box/secret", "secret");
+        beforeTheNext(BucketCommand.SetBucketDocument.class, () -> s3.ok("PUT", "/box?policy", DENIAL));
+
+        team.expect(204, "POST", "/box", "", "X-Container-Read", "other:*");
+
+        assertThat(other.at(team).get("/box/open")).isEqualTo("open");
+        other.at(team).expect(403, "GET", "/box/secret", "");
+    }
+
+    @Test
+    void theRemovalOfAnAclKeepsThePolicyThatHasJustArrived() {
+        team.expect(204, "POST", "/box", "", "X-Container-Read", "other:*");
+        beforeTheNext(BucketCommand.SetBucketDocument.class, () -> s3.ok("PUT", "/box?policy", DENIAL));
+
+        team.expect(204, "POST", "/box", "", "X-Remove-Container-Read", "x");
+
+        assertThat(s3.ok("GET", "/box?policy", "").text()).contains("Secret");
+    }
+}
