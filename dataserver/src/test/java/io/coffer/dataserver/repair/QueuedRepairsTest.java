@@ -6,6 +6,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MetadataCall;
 import java.time.Duration;
@@ -87,5 +88,16 @@ final class QueuedRepairsTest extends RepairFixture {
         runUntil(engine, () -> engine.waitingChunks() == 0);
         assertThat(onTheMap(1).rebalancing()).isFalse();
         assertThat(onTheMap(1).missedWrites()).isTrue();
+    }
+
+    @Test
+    void damageOnAPreviousDiskDoesNotRestartAMoveAtAnEarlierClusterVersion() throws Exception {
+        add(1, new Member(THERE, new DiskId(new UUID(9, 1)), Member.BEHIND_FROM_THE_START, mine().location(), true));
+        RepairEngine engine = engine();
+
+        queue.damaged(chunk(here, 1, 1), "does not verify");
+        runUntil(engine, () -> engine.waitingChunks() == 0);
+
+        assertThat(metadata.calls()).noneMatch(call -> call.message() instanceof VolumeCommand.MarkBehind);
     }
 }
