@@ -289,14 +289,20 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
      * Changes what is kept beside a version's bytes. NO_SUCH_KEY, NO_SUCH_VERSION, also for a delete marker; INVALID_BUCKET_STATE for a lock
      * in a bucket that has none, OBJECT_LOCKED when the lock there is forbids it, INVALID_ARGUMENT for a retention that is over.
      */
-    record ChangeVersion(PartitionRef partition, String key, VersionSelector version, VersionChange change)
+    record ChangeVersion(
+            PartitionRef partition, String key, VersionSelector version, VersionChange change, boolean ifCurrent)
             implements ObjectCommand<PutReply> {
+        public ChangeVersion(PartitionRef partition, String key, VersionSelector version, VersionChange change) {
+            this(partition, key, version, change, false);
+        }
+
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
             CommandMessages.ChangeVersion.Builder m = CommandMessages.ChangeVersion.newBuilder()
                     .setPartition(partition.toMessage())
                     .setKey(key)
-                    .setVersion(version.toMessage());
+                    .setVersion(version.toMessage())
+                    .setIfCurrent(ifCurrent);
             switch (change) {
                 case VersionChange.Tags tags -> m.getTagsBuilder().addAllTags(ObjectAttributes.toMessages(tags.tags()));
                 case VersionChange.Retention(RetentionMode mode, long until, boolean bypassing) -> {
@@ -332,7 +338,8 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
                     PartitionRef.fromMessage(m.getPartition()),
                     m.getKey(),
                     VersionSelector.fromMessage(m.getVersion()),
-                    change);
+                    change,
+                    m.getIfCurrent());
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
  * @param ifMatch ETags without quotes ({@code *} for any), of which the current version must have one; empty for no condition.
  *     A missing object is refused with {@link Refusal#NO_SUCH_KEY}.
  * @param ifNoneMatch ETags without quotes ({@code *} for any), none of which the current version may have
- * @param ifVersion the sequence of the version that must be current; 0 for no condition. It needs cluster version 6
+ * @param ifVersion the sequence of the version that must be current, and whose tags and ACL a PUT must keep; 0 for no condition. It needs cluster version 6
  */
 public record WriteCondition(List<String> ifMatch, List<String> ifNoneMatch, long ifVersion) {
     public static final WriteCondition NONE = new WriteCondition(List.of(), List.of());

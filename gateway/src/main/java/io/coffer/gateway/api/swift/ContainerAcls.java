@@ -40,7 +40,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class ContainerAcls {
     private static final int MAX_ELEMENTS = 25;
-    private static final int MAX_ATTEMPTS = 8;
+    private static final int MAX_ATTEMPTS = 32;
     private static final String EVERYBODY = ".r:*";
     private static final String LISTINGS = ".rlistings";
     private static final String ANY = "*";

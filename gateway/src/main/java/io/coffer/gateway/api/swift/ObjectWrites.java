@@ -34,8 +34,8 @@ import tools.jackson.databind.JsonNode;
 
 /** Stores, copies, changes and deletes objects. Thread-safe. */
 final class ObjectWrites {
-    /** How often a change of metadata is tried while others replace the object. */
-    private static final int MAX_ATTEMPTS = 8;
+    /** How often a change of metadata is tried while others change the object. */
+    private static final int MAX_ATTEMPTS = 32;
 
     private final ObjectService objects;
     private final ContainerNames names;
@@ -231,12 +231,12 @@ final class ObjectWrites {
                             return S3Response.empty(200, Headers.EMPTY);
                         }
                     }
-                    throw new RequestException(RequestError.SERVICE_UNAVAILABLE, "The object is replaced too often.");
+                    throw new RequestException(RequestError.SERVICE_UNAVAILABLE, "The object is changed too often.");
                 });
         call.reply(202, Headers.EMPTY);
     }
 
-    /** Returns false if the object was replaced meanwhile. */
+    /** Returns false if the object has changed meanwhile. */
     private boolean replaceMetadata(Call call, Request request, Destination to) throws RequestException {
         Bucket bucket = Objects.requireNonNull(request.authorizedBucket());
         ObjectVersion current = objects.lookup().find(bucket, to.address().object(), VersionSelector.LATEST);

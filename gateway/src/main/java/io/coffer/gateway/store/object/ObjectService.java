@@ -245,7 +245,7 @@ public final class ObjectService {
         return copies.copy(copy, replan, quick);
     }
 
-    /** Copies a current version onto itself with other attributes, sharing its bytes. Returns false if it was replaced or deleted meanwhile. */
+    /** Copies a current version onto itself with other attributes, but its own tags and ACL, sharing its bytes. Returns false if it has changed meanwhile. */
     public boolean replaceAttributes(Bucket bucket, ObjectVersion version, ObjectAttributes attributes)
             throws RequestException {
         String key = version.key();
@@ -331,17 +331,11 @@ public final class ObjectService {
         });
     }
 
-    /** Changes the tags, the ACL or the lock of a version without making a new one. A delete marker counts as missing. */
-    public PutReply change(Bucket bucket, String key, VersionSelector version, VersionChange change)
-            throws RequestException {
-        return change(bucket, key, version, version, change, null);
-    }
-
     /**
-     * The same, with the errors of {@link #head} if the version is missing.
+     * Changes the tags, the ACL or the lock of a version without making a new one. With a check, a missing version or a delete marker gets the errors of {@link #head}.
      *
      * @param asked the version as the client names it
-     * @param target the version to change, which is exact if the permission rests on one version
+     * @param target the version to change, which is exact if the permission or the change rests on one version. ServiceUnavailable if the client means the current version, and that is another by now
      */
     public PutReply change(
             Bucket bucket,
@@ -353,12 +347,19 @@ public final class ObjectService {
             throws RequestException {
         ObjectLookup.requireKnown(metadata, bucket, target);
         adopted.learn(bucket, List.of(key));
+        boolean pinned = asked instanceof VersionSelector.Latest && !target.equals(asked);
+        boolean ifCurrent = pinned && metadata.hasReached(KnownVersions.DISK_FAULTS);
         try {
             return metadata.submit(
-                    bucket, key, partition -> new ObjectCommand.ChangeVersion(partition, key, target, change));
+                    bucket,
+                    key,
+                    partition -> new ObjectCommand.ChangeVersion(partition, key, target, change, ifCurrent));
         } catch (RefusedException e) {
             if (check != null && (e.refusal() == Refusal.NO_SUCH_KEY || e.refusal() == Refusal.NO_SUCH_VERSION)) {
                 head(bucket, key, asked, check);
+                if (pinned) {
+                    throw new RequestException(RequestError.SERVICE_UNAVAILABLE, "The object has just been replaced.");
+                }
             }
             throw ObjectErrors.refused(e, key, asked);
         }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Swift's changes of a part of an object or a policy, while another client replaces the whole. */
+/** Swift's changes of a part of an object or a policy, beside simultaneous changes of other clients. */
 class SimultaneousChangesTest extends SwiftFixture {
     private static final String DENIAL =
             "{\"Statement\":{\"Sid\":\"Secret\",\"Effect\":\"Deny\",\"Principal\":\"*\",\"Action\":\"s3:GetObject\",\"Resource\":\"arn:aws:s3:::box/secret\"}}";
@@ -28,10 +28,7 @@ class SimultaneousChangesTest extends SwiftFixture {
     @ParameterizedTest
     @ValueSource(strings = {"Enabled", "Suspended"})
     void aPostAppliesToTheManifestThatHasJustArrived(String versioning) {
-        s3.ok(
-                "PUT",
-                "/box?versioning",
-                "<VersioningConfiguration><Status>" + versioning + "</Status></VersioningConfiguration>");
+        setVersioning(versioning);
         team.put("/box/old/1", "old");
         team.put("/box/new/1", "new");
         team.put("/box/large", "", "X-Object-Manifest", "box/old/");
@@ -41,6 +38,47 @@ class SimultaneousChangesTest extends SwiftFixture {
 
         assertThat(team.get("/box/large")).isEqualTo("new");
         assertThat(team.header("/box/large", "X-Object-Meta-Colour")).isEqualTo("red");
+    }
+
+    @Test
+    void aPostKeepsTheTagsAndTheAclThatHaveJustArrived() {
+        publicObject();
+        beforeTheNext(ObjectCommand.PutObject.class, () -> s3.ok("PUT", "/box/key?acl", "", "x-amz-acl", "private"));
+        team.expect(202, "POST", "/box/key", "");
+        visitor.expect(401, "GET", "/box/key", "");
+
+        String tags = "<Tagging><TagSet><Tag><Key>keep</Key><Value>yes</Value></Tag></TagSet></Tagging>";
+        beforeTheNext(ObjectCommand.PutObject.class, () -> s3.ok("PUT", "/box/key?tagging", tags));
+        team.expect(202, "POST", "/box/key", "");
+        assertThat(s3.ok("GET", "/box/key?tagging", "").text()).contains("keep");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Enabled", "Suspended"})
+    void aChangeOfAnObjectsAclThatAPostHasOvertakenMustBeRepeated(String versioning) {
+        setVersioning(versioning);
+        publicObject();
+        beforeTheNext(ObjectCommand.ChangeVersion.class, () -> team.expect(202, "POST", "/box/key", ""));
+
+        assertThat(s3.send("PUT", "/box/key?acl", "", "x-amz-acl", "private").status())
+                .isEqualTo(503);
+
+        s3.ok("PUT", "/box/key?acl", "", "x-amz-acl", "private");
+        visitor.expect(401, "GET", "/box/key", "");
+    }
+
+    private void publicObject() {
+        s3.ok("DELETE", "/box?ownershipControls", "");
+        s3.ok("DELETE", "/box?publicAccessBlock", "");
+        s3.ok("PUT", "/box/key", "text", "x-amz-acl", "public-read");
+        assertThat(visitor.get("/box/key")).isEqualTo("text");
+    }
+
+    private void setVersioning(String status) {
+        s3.ok(
+                "PUT",
+                "/box?versioning",
+                "<VersioningConfiguration><Status>" + status + "</Status></VersioningConfiguration>");
     }
 
     @Test

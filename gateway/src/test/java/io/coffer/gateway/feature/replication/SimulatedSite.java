@@ -287,8 +287,8 @@ final class SimulatedSite implements AutoCloseable {
     }
 
     void change(ObjectVersion version, VersionChange change) throws RequestException {
-        unlessLocked(() ->
-                site.objects().change(bucket(), version.key(), new VersionSelector.Exact(version.version()), change));
+        VersionSelector exact = new VersionSelector.Exact(version.version());
+        unlessLocked(() -> site.objects().change(bucket(), version.key(), exact, exact, change, null));
     }
 
     @FunctionalInterface

@@ -3,9 +3,11 @@ package io.coffer.metaserver.state.object;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.object.DeleteTarget;
+import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCondition;
 import io.coffer.common.metadata.object.WriteCondition;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates the preconditions of writes. */
@@ -20,6 +22,17 @@ public final class Conditions {
     public static void check(WriteCondition condition, @Nullable StoredVersion current) throws RefusedException {
         checkMatch(condition, current);
         if (current != null && contains(condition.ifNoneMatch(), current)) {
+            throw new RefusedException(Refusal.PRECONDITION_FAILED, current.etag());
+        }
+    }
+
+    /** Tags and ACLs change within a version, so a write that continues a version must have the present ones. */
+    static void checkKept(WriteCondition condition, ObjectAttributes written, @Nullable StoredVersion current)
+            throws RefusedException {
+        if (condition.ifVersion() != 0
+                && current != null
+                && !(written.tags().equals(current.attributes().tags())
+                        && Objects.equals(written.acl(), current.attributes().acl()))) {
             throw new RefusedException(Refusal.PRECONDITION_FAILED, current.etag());
         }
     }

@@ -58,6 +58,7 @@ public final class ObjectRules {
         LockRules.requirePossible(scope, c.attributes().lock());
         KeyVersions versions = new KeyVersions(scope, c.key());
         Conditions.check(c.condition(), versions.current());
+        Conditions.checkKept(c.condition(), c.attributes(), versions.current());
         return versions;
     }
 

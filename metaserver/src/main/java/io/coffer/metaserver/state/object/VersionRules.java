@@ -24,7 +24,7 @@ final class VersionRules {
         PartitionScope scope = PartitionScope.enter(tx, stamp, c.partition(), c.key());
         KeyVersions versions = new KeyVersions(scope, c.key());
         StoredVersion version = versions.find(c.version());
-        if (version == null || version.deleteMarker()) {
+        if (version == null || version.deleteMarker() || c.ifCurrent() && !isCurrent(version, versions)) {
             boolean latest = c.version() instanceof VersionSelector.Latest;
             throw new RefusedException(latest ? Refusal.NO_SUCH_KEY : Refusal.NO_SUCH_VERSION);
         }
@@ -35,6 +35,11 @@ final class VersionRules {
                         : changed,
                 kindOf(c.change()));
         return new PutReply(version.id(), version.nullVersion(), version.modifiedMillis());
+    }
+
+    private static boolean isCurrent(StoredVersion version, KeyVersions versions) {
+        StoredVersion current = versions.current();
+        return current != null && current.sequence() == version.sequence();
     }
 
     /** A change is later than every change that the version has seen, whatever the clocks of other sites say. */

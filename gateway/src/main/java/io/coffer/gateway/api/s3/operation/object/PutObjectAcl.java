@@ -56,8 +56,10 @@ public final class PutObjectAcl implements Operation {
                 objects.change(
                         bucket,
                         request.key(),
+                        asked,
                         new VersionSelector.Exact(found.version()),
-                        new VersionChange.Grants(list));
+                        new VersionChange.Grants(list),
+                        new PermittedVersion(request));
             }
         }
         Headers.Builder response = new Headers.Builder();
