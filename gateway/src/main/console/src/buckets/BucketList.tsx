@@ -20,6 +20,7 @@ const AllBuckets = lazy(() => import("./AllBuckets"));
 const CreateBucket = lazy(() => import("./CreateBucket"));
 const DeleteBucket = lazy(() => import("./DeleteBucket"));
 const Greeting = lazy(() => import("./Greeting"));
+const MisnamedBuckets = lazy(() => import("./MisnamedBuckets"));
 const OpenBucket = lazy(() => import("./OpenBucket"));
 
 export function BucketList() {
@@ -29,7 +30,8 @@ export function BucketList() {
   const [filter, setFilter] = useParameter("filter");
   const [settled] = useDebouncedValue(filter.trim(), 200);
   const oversees = useSession().may("GetUsage");
-  const all = oversees && view === "all";
+  const misnamed = oversees && view === "misnamed";
+  const all = misnamed || (oversees && view === "all");
   const create = () =>
     open((close) => <CreateBucket onClose={close} onCreated={(name) => navigate(bucketAddress(name))} />);
   const actions = (
@@ -68,12 +70,19 @@ export function BucketList() {
         {oversees && (
           <Button.Group>
             {choice(t.mine, "", !all)}
-            {choice(t.all, "all", all)}
+            {choice(t.all, "all", all && !misnamed)}
+            {choice(t.misnamed, "misnamed", misnamed)}
           </Button.Group>
         )}
       </Group>
       <Suspense fallback={<Skeleton height={168} />}>
-        {all ? <AllBuckets prefix={settled} /> : <OwnBuckets contains={settled} />}
+        {misnamed ? (
+          <MisnamedBuckets prefix={settled} />
+        ) : all ? (
+          <AllBuckets prefix={settled} />
+        ) : (
+          <OwnBuckets contains={settled} />
+        )}
       </Suspense>
       <Suspense>{dialog}</Suspense>
     </Page>

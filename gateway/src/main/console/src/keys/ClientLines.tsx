@@ -23,7 +23,12 @@ export function ClientLines({ pair = PLACEHOLDER, bucket }: { pair?: KeyPair; bu
     `AWS_DEFAULT_REGION=${region}`,
   );
   const programs = {
-    aws: [...keys, ...exported(`AWS_ENDPOINT_URL=${endpoint}`), shell("aws s3 ls", bucket && `s3://${name}`)],
+    // Older versions ignore the variable, and would ask Amazon.
+    aws: [
+      ...keys,
+      ...exported(`AWS_ENDPOINT_URL=${endpoint}`),
+      shell("aws --endpoint-url", endpoint, "s3", "ls", bucket && `s3://${name}`),
+    ],
     rclone: [
       shell("rclone config create coffer s3 provider=Other", [
         `endpoint=${endpoint}`,

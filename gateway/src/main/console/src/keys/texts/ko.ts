@@ -66,6 +66,6 @@ export const ko: typeof en = {
   swift: "Swift API는 버킷을 컨테이너로 표시하며 S3와 같은 액세스 키를 사용합니다.",
   sftp: "비밀번호는 시크릿 키입니다. 사용자 이름과 SSH 키로도 로그인할 수 있습니다.",
   share:
-    "Coffer 패키지, Samba, NFS-Ganesha가 설치된 Linux 호스트에서 root로 실행하세요. 공유의 모든 사용자는 이 키의 권한으로 작업합니다.",
+    "설명서의 공유 페이지에 따라 Linux 호스트를 준비한 뒤 root로 실행하세요. 마지막 두 옵션 중 하나만 있어도 됩니다. 공유의 모든 사용자는 이 키의 권한으로 작업합니다.",
   veeamNeedsHttps: "Veeam에는 HTTPS가 필요하지만 이 주소는 HTTP입니다. 운영자에게 HTTPS 주소를 문의하세요.",
 };

@@ -29,23 +29,31 @@ public final class Endpoints {
             int maxConnections,
             ExchangeHandler handler)
             throws IOException {
-        return register(context, "admin", open(address, tls, maxConnections, handler));
+        return register(context, "admin", open("admin", address, tls, maxConnections, handler));
     }
 
     /** Opens an endpoint with only metrics and health, for a process that has no role. The caller closes the stack. */
     public static void listenMetrics(HostPort address, Measured part, CloseStack resources) throws IOException {
         Metrics metrics = resources.add(new Metrics());
         metrics.observe(part);
-        resources.add(
-                open(address, Optional.empty(), MAX_SCRAPERS, new HealthService(Optional::empty, metrics::scrape)));
+        resources.add(open(
+                "metrics",
+                address,
+                Optional.empty(),
+                MAX_SCRAPERS,
+                new HealthService(Optional::empty, metrics::scrape)));
     }
 
     private static HttpServer open(
-            HostPort address, Optional<? extends TlsSource> tls, int maxConnections, ExchangeHandler handler)
+            String name,
+            HostPort address,
+            Optional<? extends TlsSource> tls,
+            int maxConnections,
+            ExchangeHandler handler)
             throws IOException {
         return new HttpServer(
                 new HttpServer.Settings(
-                        "admin", address.resolve(), tls, HttpLimits.DEFAULT.withMaxConnections(maxConnections)),
+                        name, address.resolve(), tls, HttpLimits.DEFAULT.withMaxConnections(maxConnections)),
                 handler,
                 HttpErrorRenderer.PLAIN_TEXT,
                 InstantSource.system());

@@ -11,6 +11,7 @@ import io.coffer.common.suite.Suite;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,24 @@ class BucketsConsoleIT {
                     await().until(() -> rotated.request("GET", "/").send().status() == 403);
                 }
             }
+            console.assertAccessible();
+        }
+    }
+
+    @Test
+    void anOperatorFindsTheNamesThatBreakTheCurrentRules(Store store) {
+        String good = store.freshName();
+        try (Store account = store.newAccount();
+                Console console = CHROMIUM.signedIn(store)) {
+            List.of(good, good + ".x").forEach(name -> account.s3().createBucket(create -> create.bucket(name)));
+            admin(
+                    store,
+                    "PUT",
+                    "accounts/" + account.accountId() + "/profile",
+                    "{'switches':{'naming.bucket':'b2style'}}");
+            console.go("/buckets?filter=" + good).button("Misnamed").click();
+            assertThat(console.row(good + ".x")).containsText("6 to 63");
+            assertThat(console.row(good)).hasCount(1);
             console.assertAccessible();
         }
     }

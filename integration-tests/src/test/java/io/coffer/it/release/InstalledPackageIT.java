@@ -83,7 +83,7 @@ class InstalledPackageIT {
 
     private void assertNothingIsEnabledOrRunning() throws Exception {
         assertThat(host.sh("systemctl list-unit-files --no-legend 'coffer-*'").lines())
-                .hasSize(6)
+                .hasSize(7)
                 .allMatch(unit -> unit.matches("\\S+ +disabled .*"));
         assertThat(host.attempt("pgrep -a -u coffer").output()).isEmpty();
     }

@@ -250,6 +250,7 @@ public final class ShareCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true)
     static final class Run extends Step {
         private static final int MAX_GRACE_SECONDS = 180;
+        private static final String METRICS = "COFFER_SHARE_METRICS";
 
         @Option(names = "--state", paramLabel = "DIRECTORY", description = STATE_HELP)
         private Path state = Path.of(STATE);
@@ -264,7 +265,7 @@ public final class ShareCommand implements Callable<Integer> {
         @Option(
                 names = "--metrics",
                 paramLabel = "HOST:PORT",
-                description = "The address of /metrics and /healthz. Default: COFFER_SHARE_METRICS, or none")
+                description = "The address of /metrics and /healthz. Default: " + METRICS + ", or none")
         private @Nullable String metrics;
 
         @Override
@@ -276,17 +277,11 @@ public final class ShareCommand implements Callable<Integer> {
             ProcessLog.takeOver();
             StateDirectory directory = new StateDirectory(state.toAbsolutePath().normalize());
             Map<String, ShareConfig> shares = host.requireShares();
-            Optional<HostPort> metricsAddress = Optional.ofNullable(metrics)
-                    .or(() -> Optional.ofNullable(parent.machine.environment().get("COFFER_SHARE_METRICS")))
-                    .filter(address -> !address.isEmpty())
-                    .map(HostPort::parse);
             AtomicBoolean stopping = new AtomicBoolean();
             try (StopSignal signal = StopSignal.listen(() -> ExitCode.OK);
                     CloseStack monitoring = new CloseStack();
                     ShareService service = new ShareService()) {
-                if (metricsAddress.isPresent()) {
-                    Endpoints.listenMetrics(metricsAddress.get(), service, monitoring);
-                }
+                serveMetrics(service, monitoring);
                 service.start(shares, directory, graceSeconds);
                 signal.ends(() -> {
                     stopping.set(true);
@@ -301,6 +296,21 @@ public final class ShareCommand implements Callable<Integer> {
                     signal.awaitEnd();
                 }
                 throw new SetupException(failure);
+            }
+        }
+
+        private void serveMetrics(ShareService service, CloseStack resources) throws SetupException {
+            String address = metrics == null ? parent.machine.environment().getOrDefault(METRICS, "") : metrics;
+            String setting = metrics == null ? METRICS : "--metrics";
+            try {
+                if (!address.isEmpty()) {
+                    Endpoints.listenMetrics(HostPort.parse(address), service, resources);
+                }
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(
+                        setting + " must be an address such as 0.0.0.0:9302, not '" + address + "'", e);
+            } catch (IOException e) {
+                throw new SetupException(setting + ": " + e.getMessage());
             }
         }
     }

@@ -44,7 +44,7 @@ public record Disclosure(Permissions permissions) {
                 if (access.isBoundByObjectAcls(plain, bucket)) {
                     throw new RequestException(
                             RequestError.ACCESS_DENIED,
-                            "This bucket has object ACLs, so only those who may change its ownership controls can search it by tags or metadata.");
+                            "This bucket has object ACLs, so a search by tags or metadata needs s3:PutBucketOwnershipControls. Its owner can lift this by the ownership BucketOwnerEnforced.");
                 }
                 return access.allowsAll(plain, Set.of(action), bucket, prefix);
             }

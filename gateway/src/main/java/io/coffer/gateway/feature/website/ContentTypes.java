@@ -61,11 +61,12 @@ public final class ContentTypes {
     /** The type for a file that arrives without one. It knows more endings than those of sites. */
     public static String guess(String key) {
         String known = of(key);
-        return known != null
-                ? known
-                : Objects.requireNonNullElse(
-                        URLConnection.guessContentTypeFromName(key.substring(Math.max(0, key.lastIndexOf('.')))),
-                        "application/octet-stream");
+        String ending = key.substring(Math.max(0, key.lastIndexOf('.')));
+        // The JDK takes a name for a URL, and would cut it at '#'.
+        if (known == null && ending.matches("\\.\\w+")) {
+            known = URLConnection.guessContentTypeFromName(ending);
+        }
+        return Objects.requireNonNullElse(known, "application/octet-stream");
     }
 
     /** The type that a file should have in place of the stored one, with its parameters kept; null if the stored one will do. */

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** Accounts, containers and objects, and their counterparts in S3. */
@@ -64,6 +66,21 @@ class SwiftTest extends SwiftFixture {
         team.expect(409, "DELETE", "/photos", "");
         team.expect(204, "DELETE", "/photos/b", "");
         team.expect(404, "DELETE", "/photos/b", "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a.CSV,text/csv",
+        "a%23b.zip,application/zip",
+        "a.js,text/javascript",
+        "a.html%23b,application/octet-stream",
+        "csv,application/octet-stream"
+    })
+    void anObjectWithoutATypeGetsThatOfItsEnding(String name, String type) {
+        team.put("/box", "");
+        team.put("/box/" + name, "");
+
+        assertThat(team.header("/box/" + name, "Content-Type")).isEqualTo(type);
     }
 
     @Test
