@@ -60,7 +60,8 @@ final class LinksAtS3Test extends DeliveryFixture {
 
     @Test
     void aBucketWithoutADeliveryHostGetsLinksToTheS3Address() {
-        first.servesS3At(new HttpServer.Port(new InetSocketAddress(InetAddress.getLoopbackAddress(), 9000), false));
+        first.addresses()
+                .servesS3At(new HttpServer.Port(new InetSocketAddress(InetAddress.getLoopbackAddress(), 9000), false));
         asRoot("PATCH profile {'switches':{'naming.unique':'tenant'}}");
         aSecondPasses();
         s3("PUT", "/notes", "");
