@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 @Tag(Suite.QUICK)
 final class SitesSim {
     private static final int SEEDS = 30;
-    private static final long[] ONCE_FAILED = {1798495134838000014L, 19};
+    private static final long[] ONCE_FAILED = {1798495134838000014L, 19, 1798593107687000027L};
 
     private static final List<ProtectionPolicy> POLICIES = List.of(
             policy("uk:3,us:2:async"),

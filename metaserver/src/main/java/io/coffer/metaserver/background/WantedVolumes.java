@@ -79,11 +79,24 @@ final class WantedVolumes {
             if (volume.state() == Volume.State.CLOSED) {
                 update(calls, volume.with(Volume.State.OPEN));
             } else {
-                calls.tell(GroupId.SYSTEM, new CreateVolume(volume));
+                add(calls, volume);
             }
         }
         LOG.info("opened {} volumes of kind {}", missing.size(), kind);
         return true;
+    }
+
+    /** The drain of one of its disks may have begun since the plan was made. The next pass then plans without that disk. */
+    private static void add(Calls calls, Volume volume)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        try {
+            calls.tell(GroupId.SYSTEM, new CreateVolume(volume));
+        } catch (RefusedException e) {
+            if (e.refusal() != Refusal.STALE_EPOCH) {
+                throw e;
+            }
+            LOG.info("a planned volume is not created: {}", e.getMessage());
+        }
     }
 
     /** Stores a changed volume. Returns false if another job has changed or deleted it since its epoch. */

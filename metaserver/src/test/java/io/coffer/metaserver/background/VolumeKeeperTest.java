@@ -3,14 +3,17 @@ package io.coffer.metaserver.background;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.MemberBytes;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.time.ManualTime;
 import java.util.HashMap;
 import java.util.List;
@@ -98,6 +101,20 @@ final class VolumeKeeperTest {
         WantedVolumes.update(cluster.calls(), closed);
         WantedVolumes.update(cluster.calls(), closed);
         assertThat(volumes(Volume.State.CLOSED)).containsExactly(closed);
+    }
+
+    @Test
+    void aPlanFromBeforeADrainIsDroppedWithoutFailingTheJob() throws Exception {
+        cluster.upgrade();
+        ClusterMap before = cluster.metadata.map();
+        Volume full = volumes(Volume.State.OPEN).getFirst();
+        cluster.metadata.tell(new NodeCommand.SetDiskDraining(Topology.disk(1), true));
+
+        WantedVolumes.renew(cluster.calls(), before, VolumeKind.of(full), List.of(full), List.of());
+
+        assertThat(cluster.metadata.calls()).anyMatch(call -> call.message() instanceof VolumeCommand.CreateVolume);
+        assertThat(cluster.metadata.map().volumes().keySet())
+                .isEqualTo(before.volumes().keySet());
     }
 
     @Test
