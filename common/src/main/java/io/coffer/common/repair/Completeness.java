@@ -4,6 +4,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -53,6 +54,12 @@ public final class Completeness {
     public static boolean reliesOnAbandonedDisks(Volume volume, int index, Findings findings) {
         Findings without = new Findings(findings.compared(), Set.of(), findings.missed(), findings.gaps());
         return isProven(volume, index, findings) && !isProven(volume, index, without);
+    }
+
+    /** Whether the cluster map counts on this previous disk of a moving member for all extents that its new disk lacks. */
+    public static boolean reliesOnPreviousDisk(Member member, DiskId disk) {
+        Member.Location previous = member.previous();
+        return previous != null && previous.disk().equals(disk) && member.previousComplete() && !member.missedWrites();
     }
 
     /** Whether one of the sources is a current member, so that a comparison needs no further source. */

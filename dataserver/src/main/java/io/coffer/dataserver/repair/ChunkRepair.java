@@ -9,13 +9,13 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
-import io.coffer.common.id.DiskId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.MissedWrite;
 import io.coffer.common.metadata.cluster.VolumeCommand.MarkBehind;
 import io.coffer.common.repair.ChunkSource;
+import io.coffer.common.repair.Completeness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +58,9 @@ final class ChunkRepair {
         }
         Member member = volume.members().get(chunk.index());
         if (!member.disk().equals(chunk.disk())) {
-            return damaged && reliesOn(member, chunk.disk()) ? degradeMove(volume, chunk) : Result.NOT_OURS;
+            return damaged && Completeness.reliesOnPreviousDisk(member, chunk.disk())
+                    ? degradeMove(volume, chunk)
+                    : Result.NOT_OURS;
         }
         ChunkAddress now =
                 new ChunkAddress(chunk.disk(), chunk.volume(), volume.epoch(), chunk.extent(), chunk.index());
@@ -115,12 +117,6 @@ final class ChunkRepair {
             Thread.currentThread().interrupt();
         }
         return false;
-    }
-
-    /** Whether the cluster map counts on a moving member's previous disk for all extents that its new disk lacks. */
-    private static boolean reliesOn(Member member, DiskId disk) {
-        Member.Location previous = member.previous();
-        return previous != null && previous.disk().equals(disk) && member.previousComplete() && !member.missedWrites();
     }
 
     private Result copy(Volume volume, ChunkAddress chunk, RepairBudget.Grant grant) throws ChunkException {
