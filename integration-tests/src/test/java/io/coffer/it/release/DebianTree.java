@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The files of a minimal Debian with systemd and without Java. They are downloaded once into the user's cache, and never changed. */
 final class DebianTree {
@@ -15,10 +17,13 @@ final class DebianTree {
 
     private DebianTree() {}
 
-    static synchronized Path get() throws IOException, InterruptedException {
+    /** @param additions further packages to install */
+    static synchronized Path get(String... additions) throws IOException, InterruptedException {
+        String packages =
+                Stream.concat(Stream.of(PACKAGES), Stream.of(additions)).collect(Collectors.joining(","));
         String caches = System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache");
         Path cache = Files.createDirectories(Path.of(caches, "coffer", "debian"));
-        Path tree = cache.resolve("%s-%08x".formatted(RELEASE, PACKAGES.hashCode()));
+        Path tree = cache.resolve("%s-%08x".formatted(RELEASE, packages.hashCode()));
         try (FileChannel lock =
                 FileChannel.open(cache.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             lock.lock();
@@ -31,7 +36,7 @@ final class DebianTree {
                         "--mount",
                         "debootstrap",
                         "--variant=minbase",
-                        "--include=" + PACKAGES,
+                        "--include=" + packages,
                         RELEASE,
                         "partial");
                 Files.move(cache.resolve("partial"), tree);

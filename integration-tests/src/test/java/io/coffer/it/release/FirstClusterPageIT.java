@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.HostNetwork;
 import io.coffer.it.OwnCluster;
-import io.coffer.rules.Checkout;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +13,6 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @OwnCluster
 @Tag(Suite.RELEASE)
 class FirstClusterPageIT {
+    private static final ManualPage PAGE = new ManualPage("docs/start/first-cluster.md");
     private static final int HOSTS = 3;
 
     /** Three hosts share the processors of one machine. */
@@ -62,13 +59,13 @@ class FirstClusterPageIT {
         }
         host.sh("for disk in /disks/{1,2}; do mkdir -p $disk; mount -t tmpfs -o size=4g,mode=755 disk $disk; done");
         host.copy(Release.assumeDeb(), "coffer.deb");
-        host.sh(commands("1. Install the package"));
+        host.sh(PAGE.commands("1. Install the package"));
         host.sh("echo " + QUICK_JVM + " > /etc/coffer/node.env");
     }
 
     private void followThePage(HostNetwork network) throws Exception {
         SystemdHost first = hosts.getFirst();
-        String founded = first.sh(atTerminal(commands("2. Found the cluster"), 5));
+        String founded = first.sh(atTerminal(PAGE.commands("2. Found the cluster"), 5));
         assertThat(founded)
                 .contains("replica-3", "any one host", "https://store-1:9001/", "/var/lib/coffer/metaserver/keys/root")
                 .doesNotContain("fs.nr_open");
@@ -77,7 +74,7 @@ class FirstClusterPageIT {
                 .filter(text -> text.startsWith("coffer join "))
                 .findFirst()
                 .orElseThrow();
-        assertThat(line.replaceFirst("\\S+$", "TOKEN")).isEqualTo(commands("3. Join the other hosts"));
+        assertThat(line.replaceFirst("\\S+$", "TOKEN")).isEqualTo(PAGE.commands("3. Join the other hosts"));
 
         faultsAreNamed(network, line);
 
@@ -89,14 +86,14 @@ class FirstClusterPageIT {
                 .atMost(Duration.ofMinutes(5))
                 .pollInterval(Duration.ofSeconds(5))
                 .untilAsserted(() -> {
-                    String shown = first.sh(commands("4. Check the cluster"));
+                    String shown = first.sh(PAGE.commands("4. Check the cluster"));
                     assertThat(shown.lines().filter(row -> row.contains(" UP ")))
                             .as(shown)
                             .hasSize(3 * HOSTS);
                     assertThat(shown).containsPattern("redundancy +WHOLE");
                     assertThat(first.sh("coffer admin health")).containsPattern("host +3 +1");
                 });
-        assertThat(first.sh(commands("5. Store an object"))).isEqualTo("hello");
+        assertThat(first.sh(PAGE.commands("5. Store an object"))).isEqualTo("hello");
         assertThat(first.sh("curl -fsSL -H Accept:text/html --cacert /etc/coffer/ca.pem https://store-2:9001/"))
                 .contains("<html");
 
@@ -153,17 +150,5 @@ class FirstClusterPageIT {
     private static String atTerminal(String command, int questions) {
         return "printf '%sy\\n' | script --quiet --return --command '%s' /dev/null"
                 .formatted("\\n".repeat(questions), command);
-    }
-
-    private static String commands(String heading) throws IOException {
-        String commands = Files.readAllLines(Checkout.directory().resolve("docs/start/first-cluster.md")).stream()
-                .dropWhile(line -> !line.equals("## " + heading))
-                .skip(1)
-                .takeWhile(line -> !line.startsWith("## "))
-                .filter(line -> line.startsWith("    "))
-                .map(String::strip)
-                .collect(Collectors.joining("\n"));
-        assertThat(commands).as("the commands below %s", heading).isNotEmpty();
-        return commands;
     }
 }

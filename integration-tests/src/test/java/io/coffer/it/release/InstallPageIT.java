@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @OwnStore
 @Tag(Suite.RELEASE)
 class InstallPageIT {
+    private static final ManualPage PAGE = new ManualPage("docs/deploy/install.md");
     private static final String READY = "/opt/coffer/docker/ready 127.0.0.1 9001 && stat -c %U /var/lib/coffer/server";
 
     @TempDir
@@ -72,7 +73,8 @@ class InstallPageIT {
     @Test
     void theCommandsThatMakeTheImageAreThoseOfTheBuild() throws Exception {
         String script = Files.readString(Checkout.directory().resolve(".ci/image"));
-        assertThat(commands("In containers").stream()
+        assertThat(PAGE.commands("In containers")
+                        .lines()
                         .filter(command -> command.startsWith("tar ") || command.startsWith("docker build ")))
                 .hasSize(2)
                 .allSatisfy(command -> assertThat(script.replace(" -q ", " ")).contains(command));
@@ -90,24 +92,8 @@ class InstallPageIT {
     private static String run(SystemdHost machine, String... headings) throws IOException, InterruptedException {
         List<String> script = new ArrayList<>();
         for (String heading : headings) {
-            List<String> commands = commands(heading);
-            assertThat(commands).as("commands below %s", heading).isNotEmpty();
-            script.addAll(commands);
+            script.add(PAGE.commands(heading));
         }
         return machine.sh(String.join("\n", script));
-    }
-
-    /** The indented lines between a heading and the next one. */
-    private static List<String> commands(String heading) throws IOException {
-        List<String> commands = new ArrayList<>();
-        boolean below = false;
-        for (String line : Files.readAllLines(Checkout.directory().resolve("docs/deploy/install.md"))) {
-            if (line.startsWith("#")) {
-                below = line.replaceFirst("#+ ", "").equals(heading);
-            } else if (below && line.startsWith("    ")) {
-                commands.add(line.strip());
-            }
-        }
-        return commands;
     }
 }

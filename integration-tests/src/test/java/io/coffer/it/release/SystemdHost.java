@@ -25,6 +25,7 @@ public final class SystemdHost implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
+    private final Path tree;
     private final Path directory;
     private final List<String> options;
     private final Thread atExit = new Thread(this::signalShutdown);
@@ -34,10 +35,12 @@ public final class SystemdHost implements AutoCloseable {
     /** The exit code of a script, and its standard output and standard error together. */
     public record Result(int code, String output) {}
 
-    private SystemdHost(Path parent, String name, String network, Map<String, Path> mounts)
+    private SystemdHost(Path parent, String name, Path tree, Map<String, Path> mounts, String... extraOptions)
             throws IOException, InterruptedException {
+        this.tree = tree;
         directory = Files.createDirectory(parent.resolve(name));
-        options = new ArrayList<>(List.of("--machine=" + name, network));
+        options = new ArrayList<>(List.of(extraOptions));
+        options.add("--machine=" + name);
         mounts.forEach((inside, outside) -> options.add("--bind=" + outside + ":" + inside));
         Path etc = Files.createDirectories(directory.resolve("changes/etc"));
         Files.writeString(etc.resolve("hostname"), name + "\n");
@@ -62,7 +65,21 @@ public final class SystemdHost implements AutoCloseable {
     /** Boots a host that has only its loopback interface. Its files are kept below {@code parent}. */
     public static SystemdHost boot(Path parent, String name) throws IOException, InterruptedException {
         assumePossible();
-        return new SystemdHost(parent, name, "--private-network", Map.of());
+        return new SystemdHost(parent, name, DebianTree.get(), Map.of(), "--private-network");
+    }
+
+    /** The same with Samba, NFS-Ganesha and their clients, and with the device and the system call that a container lacks for them. */
+    static SystemdHost bootFileGateway(Path parent, String name) throws IOException, InterruptedException {
+        assumePossible();
+        Path fuse = Path.of("/dev/fuse");
+        assumeTrue(Files.exists(fuse), fuse + " is missing");
+        return new SystemdHost(
+                parent,
+                name,
+                DebianTree.get("fuse3", "samba", "nfs-ganesha", "nfs-ganesha-vfs", "smbclient", "libnfs-utils"),
+                Map.of(fuse.toString(), fuse),
+                "--private-network",
+                "--system-call-filter=open_by_handle_at");
     }
 
     /**
@@ -74,12 +91,16 @@ public final class SystemdHost implements AutoCloseable {
             throws IOException, InterruptedException {
         assumePossible();
         return new SystemdHost(
-                parent, name, "--network-namespace-path=/run/netns/" + network.namespace(number), mounts);
+                parent,
+                name,
+                DebianTree.get(),
+                mounts,
+                "--network-namespace-path=/run/netns/" + network.namespace(number));
     }
 
     private void start() throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("unshare", "--mount", "sh", "-c", bootScript(), "boot"));
-        command.addAll(List.of(DebianTree.get().toString(), directory.toString()));
+        command.addAll(List.of(tree.toString(), directory.toString()));
         command.addAll(options);
         Path log = directory.resolve("console.log");
         container = new ProcessBuilder(command)

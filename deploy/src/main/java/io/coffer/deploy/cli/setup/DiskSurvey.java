@@ -25,9 +25,6 @@ final class DiskSurvey {
     /** Paths that need no quoting in a unit or in fstab. */
     private static final Pattern PLAIN_PATH = Pattern.compile("(/[A-Za-z0-9_.-]+)+");
 
-    /** The unit hides these. Its own temporary directories would take data, but are deleted whenever it stops. */
-    private static final List<String> HIDDEN = List.of("/tmp", "/var/tmp", "/home", "/root", "/run/user");
-
     enum Action {
         LEAVE,
         TAKE,
@@ -127,9 +124,8 @@ final class DiskSurvey {
                         "the disk '" + name + "' is not a directory: name its mount point, or use --format SERIAL");
             }
             Path directory = Path.of(name).toRealPath();
-            if (HIDDEN.stream().map(machine::path).anyMatch(directory::startsWith)) {
-                throw new SetupException("can't use %s: the service cannot see anything below %s"
-                        .formatted(directory, String.join(", ", HIDDEN)));
+            if (machine.hidesFromServices(directory)) {
+                throw new SetupException("can't use " + directory + ": " + Machine.HIDDEN_REASON);
             }
             directories.add(directory);
         }

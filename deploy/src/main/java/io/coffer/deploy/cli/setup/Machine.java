@@ -30,6 +30,11 @@ record Machine(
         WallClock clock,
         Map<String, String> environment,
         Optional<Terminal> terminal) {
+    /** The units hide these. Their own temporary directories would take data, but are deleted at every stop. */
+    private static final List<String> HIDDEN = List.of("/tmp", "/var/tmp", "/home", "/root", "/run/user");
+
+    static final String HIDDEN_REASON = "the service cannot see anything below " + String.join(", ", HIDDEN);
+
     /** Lists the addresses at which other hosts might reach this one. */
     @FunctionalInterface
     interface Addresses {
@@ -69,6 +74,12 @@ record Machine(
 
     Path path(String absolute) {
         return root.resolve(absolute.substring(1));
+    }
+
+    /** Whether the path, or the target of its links, is out of the services' sight. */
+    boolean hidesFromServices(Path path) throws IOException {
+        Path target = Files.exists(path) ? path.toRealPath() : path;
+        return HIDDEN.stream().map(this::path).anyMatch(hidden -> path.startsWith(hidden) || target.startsWith(hidden));
     }
 
     /** The content of a small file of the system; empty if it does not exist. */

@@ -188,6 +188,12 @@ final class ShareHost {
             }
         }
         try {
+            if (managesService && !share.caFile().isEmpty() && machine.hidesFromServices(Path.of(share.caFile()))) {
+                works = dialogue.failed(
+                        "share",
+                        "%s: copy %s to a place such as /etc/ssl, because %s"
+                                .formatted(name, share.caFile(), Machine.HIDDEN_REASON));
+            }
             share.probe(name);
         } catch (IOException e) {
             return dialogue.failed("share", name + ": " + e.getMessage());

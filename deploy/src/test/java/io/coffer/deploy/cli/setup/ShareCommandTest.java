@@ -166,6 +166,18 @@ final class ShareCommandTest {
     }
 
     @Test
+    void anAuthorityThatTheServiceCannotSeeIsRefused() throws Exception {
+        Path hidden =
+                Files.createFile(Files.createDirectory(root.resolve("root")).resolve("ca.pem"));
+        for (Path file : List.of(hidden, Files.createSymbolicLink(root.resolve("link.pem"), hidden))) {
+            assertThat(add("scans", "--smb-user", "alice", "--ca-file", file.toString()))
+                    .startsWith("1 ")
+                    .contains("copy " + file, "the service cannot see");
+        }
+        assertThat(shares()).isEmpty();
+    }
+
+    @Test
     void aFailedCheckNamesItsCauseAndChangesNothing() throws Exception {
         failing = "smbd";
         assertThat(add("scans", "--smb-user", "alice")).startsWith("1 ").contains("install samba");

@@ -1,0 +1,25 @@
+package io.coffer.it.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.rules.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** A page of the manual, whose indented lines are commands. */
+record ManualPage(String file) {
+    /** The commands between a heading and the next one, as a script. Fails if there is none. */
+    String commands(String heading) throws IOException {
+        String commands = Files.readAllLines(Checkout.directory().resolve(file)).stream()
+                .dropWhile(line -> !line.matches("#+ " + Pattern.quote(heading)))
+                .skip(1)
+                .takeWhile(line -> !line.startsWith("#"))
+                .filter(line -> line.startsWith("    "))
+                .map(String::strip)
+                .collect(Collectors.joining("\n"));
+        assertThat(commands).as("the commands below %s", heading).isNotEmpty();
+        return commands;
+    }
+}
