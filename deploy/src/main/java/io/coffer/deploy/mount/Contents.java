@@ -175,10 +175,10 @@ final class Contents {
             String etag = draft.store();
             metrics.of(file).stored().increment();
             return etag;
-        } catch (FileException e) {
+        } catch (IOException | RuntimeException e) {
             metrics.of(file).failed().increment();
             LOG.warn("share {}: '{}' cannot be stored: {}", file.export.name(), file.path(), e.getMessage());
-            if (!isConflict(e)) {
+            if (!(e instanceof FileException refused && isConflict(refused))) {
                 throw e;
             }
             lose(file);
