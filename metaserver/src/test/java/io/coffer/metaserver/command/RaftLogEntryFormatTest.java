@@ -21,6 +21,7 @@ import io.coffer.common.id.RequestId;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.BucketSettings;
@@ -48,6 +49,7 @@ import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectCondition;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
@@ -399,6 +401,17 @@ class RaftLogEntryFormatTest {
                 .forEach((command, golden) -> assertThat(
                                 HEX.formatHex(MetadataCodec.encode(command).toByteArray()))
                         .isEqualTo(golden));
+    }
+
+    @Test
+    void conditionsOnTheCurrentVersionHaveTheirBytes() {
+        Command<?> hold = new ObjectCommand.ChangeVersion(
+                PARTITION, "k", VersionSelector.LATEST, new VersionChange.LegalHold(true), true);
+        assertThat(HEX.formatHex(MetadataCodec.encode(hold).toByteArray()))
+                .isEqualTo("9207130a0608071003180112016b1a02080130014001");
+        assertThat(HEX.formatHex(
+                        new WriteCondition(List.of(), List.of(), 9).toMessage().toByteArray()))
+                .isEqualTo("1809");
     }
 
     @Test

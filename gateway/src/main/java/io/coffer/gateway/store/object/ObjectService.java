@@ -332,7 +332,7 @@ public final class ObjectService {
     }
 
     /**
-     * Changes the tags, the ACL or the lock of a version without making a new one. With a check, a missing version or a delete marker gets the errors of {@link #head}.
+     * Changes the tags, the ACL or the lock of a version without making a new one. A missing version or a delete marker gets the errors of {@link #head}.
      *
      * @param asked the version as the client names it
      * @param target the version to change, which is exact if the permission or the change rests on one version. ServiceUnavailable if the client means the current version, and that is another by now
@@ -343,7 +343,7 @@ public final class ObjectService {
             VersionSelector asked,
             VersionSelector target,
             VersionChange change,
-            @Nullable VersionCheck check)
+            VersionCheck check)
             throws RequestException {
         ObjectLookup.requireKnown(metadata, bucket, target);
         adopted.learn(bucket, List.of(key));
@@ -355,7 +355,7 @@ public final class ObjectService {
                     key,
                     partition -> new ObjectCommand.ChangeVersion(partition, key, target, change, ifCurrent));
         } catch (RefusedException e) {
-            if (check != null && (e.refusal() == Refusal.NO_SUCH_KEY || e.refusal() == Refusal.NO_SUCH_VERSION)) {
+            if (e.refusal() == Refusal.NO_SUCH_KEY || e.refusal() == Refusal.NO_SUCH_VERSION) {
                 head(bucket, key, asked, check);
                 if (pinned) {
                     throw new RequestException(RequestError.SERVICE_UNAVAILABLE, "The object has just been replaced.");

@@ -56,6 +56,7 @@ import io.coffer.gateway.store.object.NewObject;
 import io.coffer.gateway.store.object.ObjectReader;
 import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.object.ObjectWriter;
+import io.coffer.gateway.store.object.VersionCheck;
 import io.coffer.gateway.store.payload.ExpectedDigests;
 import io.coffer.gateway.store.payload.StreamBody;
 import io.coffer.gateway.store.remote.Remotes;
@@ -288,7 +289,17 @@ final class SimulatedSite implements AutoCloseable {
 
     void change(ObjectVersion version, VersionChange change) throws RequestException {
         VersionSelector exact = new VersionSelector.Exact(version.version());
-        unlessLocked(() -> site.objects().change(bucket(), version.key(), exact, exact, change, null));
+        unlessLocked(() -> site.objects().change(bucket(), version.key(), exact, exact, change, new AnyVersion()));
+    }
+
+    private record AnyVersion() implements VersionCheck {
+        @Override
+        public RequestException deleteMarker(ObjectVersion marker, VersionSelector asked) {
+            return new RequestException(RequestError.METHOD_NOT_ALLOWED);
+        }
+
+        @Override
+        public void require(ObjectVersion found) {}
     }
 
     @FunctionalInterface
