@@ -1,5 +1,6 @@
 package io.coffer.common.backup;
 
+import io.coffer.common.seal.Hmacs;
 import io.coffer.common.seal.Sealer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +10,6 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The key of a repository, which seals contents under their names and makes names of contents. Where nothing is encrypted everybody may know it,
@@ -23,7 +23,6 @@ final class RepositoryKey {
     private static final byte ENCRYPTED = 1;
     private static final int HEAD_BYTES = 2;
     private static final int MAC_BYTES = 32;
-    private static final String MAC = "HmacSHA256";
 
     private final boolean encrypting;
     private final byte[] naming;
@@ -99,7 +98,7 @@ final class RepositoryKey {
     }
 
     private byte[] proof(String name, byte[] content, int from) {
-        Mac mac = newMac(proving);
+        Mac mac = Hmacs.keyed(Hmacs.SHA_256, proving);
         mac.update(name.getBytes(StandardCharsets.UTF_8));
         mac.update((byte) 0);
         mac.update(content, from, content.length - from);
@@ -107,16 +106,6 @@ final class RepositoryKey {
     }
 
     private static byte[] mac(byte[] key, byte[] content) {
-        return newMac(key).doFinal(content);
-    }
-
-    private static Mac newMac(byte[] key) {
-        try {
-            Mac mac = Mac.getInstance(MAC);
-            mac.init(new SecretKeySpec(key, MAC));
-            return mac;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + MAC, e);
-        }
+        return Hmacs.sign(Hmacs.SHA_256, key, content);
     }
 }

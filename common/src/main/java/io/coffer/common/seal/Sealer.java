@@ -7,7 +7,6 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
@@ -69,13 +68,7 @@ public final class Sealer {
 
     /** Returns 32 secret bytes that are the same on every node, and that reveal nothing about the key or about those of another purpose. */
     public byte[] derive(String purpose) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(clusterKey);
-            return mac.doFinal(purpose.getBytes(StandardCharsets.US_ASCII));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java runtime has this algorithm", e);
-        }
+        return Hmacs.sign(Hmacs.SHA_256, clusterKey.getEncoded(), purpose.getBytes(StandardCharsets.US_ASCII));
     }
 
     /** In slices: the JDK takes fifty times as long for a few megabytes in one call, until it has compiled what that call does. */

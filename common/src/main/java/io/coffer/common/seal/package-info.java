@@ -1,4 +1,4 @@
-/** Encrypts secrets with the cluster's key. */
+/** Encrypts secrets with the cluster's key, and computes HMACs. */
 @NullMarked
 package io.coffer.common.seal;
 

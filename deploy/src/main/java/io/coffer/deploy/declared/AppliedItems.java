@@ -1,13 +1,11 @@
 package io.coffer.deploy.declared;
 
+import io.coffer.common.seal.Hmacs;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The items that servers have applied at their starts. See {@code docs/internals/formats/declared-state.md}.
@@ -19,7 +17,6 @@ public record AppliedItems(NavigableMap<Long, Long> values) {
 
     /** Hashes items. Secrets are hashed with a key, so that the stored record does not help to guess them. */
     public static final class Hashes {
-        private static final String HMAC = "HmacSHA256";
         private static final byte[] PUBLIC_KEY = "declared-state".getBytes(StandardCharsets.UTF_8);
 
         private final byte[] secretKey;
@@ -47,13 +44,7 @@ public record AppliedItems(NavigableMap<Long, Long> values) {
         }
 
         private static byte[] mac(byte[] key, String text) {
-            try {
-                Mac mac = Mac.getInstance(HMAC);
-                mac.init(new SecretKeySpec(key, HMAC));
-                return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-            } catch (GeneralSecurityException e) {
-                throw new IllegalStateException("every JDK has " + HMAC, e);
-            }
+            return Hmacs.sign(Hmacs.SHA_256, key, text.getBytes(StandardCharsets.UTF_8));
         }
     }
 

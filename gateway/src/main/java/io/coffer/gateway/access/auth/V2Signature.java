@@ -1,19 +1,17 @@
 package io.coffer.gateway.access.auth;
 
+import io.coffer.common.seal.Hmacs;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Subresources;
 import io.coffer.gateway.core.http.Header;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/RESTAuthentication.html">S3: signing REST requests</a>
  */
 final class V2Signature {
-    private static final String ALGORITHM = "HmacSHA1";
     private static final String APPEND = "append";
     private static final String POSITION = "position";
 
@@ -206,13 +203,7 @@ final class V2Signature {
     }
 
     private static String sign(Secret secret, byte[] signed) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(secret.bytes(), ALGORITHM));
-            return Base64.getEncoder().encodeToString(mac.doFinal(signed));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + ALGORITHM, e);
-        }
+        return Base64.getEncoder().encodeToString(Hmacs.sign(Hmacs.SHA_1, secret.bytes(), signed));
     }
 
     private static String orEmpty(@Nullable String value) {

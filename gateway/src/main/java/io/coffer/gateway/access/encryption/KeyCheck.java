@@ -1,13 +1,12 @@
 package io.coffer.gateway.access.encryption;
 
+import io.coffer.common.seal.Hmacs;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * What is kept of a customer's key: a salted digest, which tells whether a key is the same, and nothing else about it. Layout: {@code
@@ -40,13 +39,8 @@ final class KeyCheck {
     }
 
     private static byte[] digest(byte[] key, byte[] salt) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            mac.update(LABEL);
-            return Arrays.copyOf(mac.doFinal(salt), DIGEST_BYTES);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HMAC-SHA256", e);
-        }
+        Mac mac = Hmacs.keyed(Hmacs.SHA_256, key);
+        mac.update(LABEL);
+        return Arrays.copyOf(mac.doFinal(salt), DIGEST_BYTES);
     }
 }

@@ -3,7 +3,7 @@ package io.coffer.gateway.access.federation;
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
-import io.coffer.gateway.access.auth.Hmacs;
+import io.coffer.common.seal.Hmacs;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -114,7 +114,7 @@ final class KeystoneClient implements Measured {
             proof.putObject("credentials")
                     .put("access", accessKey)
                     .put("token", Base64.getUrlEncoder().encodeToString(text))
-                    .put("signature", Base64.getEncoder().encodeToString(Hmacs.sign("HmacSHA1", utf8(secret), text)));
+                    .put("signature", Base64.getEncoder().encodeToString(Hmacs.sign(Hmacs.SHA_1, utf8(secret), text)));
             WebAnswer answer = web.post(uri("/s3tokens"), withToken(JSON, serviceToken("")), utf8(proof.toString()));
             return answer.status() == UNAUTHORIZED || answer.status() == NOT_FOUND
                     ? Optional.empty()

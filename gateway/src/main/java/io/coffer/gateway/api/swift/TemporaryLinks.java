@@ -3,7 +3,7 @@ package io.coffer.gateway.api.swift;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectVersion;
-import io.coffer.gateway.access.auth.Hmacs;
+import io.coffer.common.seal.Hmacs;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.UriEncoding;
 import io.coffer.gateway.core.policy.IpRange;
@@ -31,7 +31,7 @@ final class TemporaryLinks {
     private static final String SIGNATURE = "temp_url_sig";
     private static final String PREFIX = "temp_url_prefix";
     private static final Map<Integer, String> ALGORITHMS_BY_BYTES =
-            Map.of(20, "HmacSHA1", 32, "HmacSHA256", 64, "HmacSHA512");
+            Map.of(20, Hmacs.SHA_1, 32, Hmacs.SHA_256, 64, Hmacs.SHA_512);
 
     /** A link is for one object, and these would reach others. */
     private static final List<String> FORBIDDEN = List.of(Manifest.DYNAMIC_HEADER, "X-Copy-From");

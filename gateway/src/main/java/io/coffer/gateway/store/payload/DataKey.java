@@ -1,10 +1,10 @@
 package io.coffer.gateway.store.payload;
 
+import io.coffer.common.seal.Hmacs;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
@@ -70,13 +70,11 @@ public final class DataKey {
 
     private static Cipher wrapping(int mode, byte[] wrappingKey, byte[] salt, byte[] context)
             throws GeneralSecurityException {
-        Mac mac = Mac.getInstance("HmacSHA256");
-        mac.init(new SecretKeySpec(wrappingKey, "HmacSHA256"));
         Cipher cipher = Cipher.getInstance(CIPHER);
         // The key is used once, so its nonce may be a constant.
         cipher.init(
                 mode,
-                new SecretKeySpec(mac.doFinal(salt), "AES"),
+                new SecretKeySpec(Hmacs.sign(Hmacs.SHA_256, wrappingKey, salt), "AES"),
                 new GCMParameterSpec(TAG_BITS, new byte[NONCE_BYTES]));
         cipher.updateAAD(context);
         return cipher;

@@ -1,10 +1,8 @@
 package io.coffer.gateway.feature.delivery.link;
 
+import io.coffer.common.seal.Hmacs;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.HexFormat;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * A bucket's key with which an application signs links by itself. The recipe is in {@code docs/use/delivery.md}.
@@ -14,7 +12,6 @@ import javax.crypto.spec.SecretKeySpec;
  * @param managedKeys see {@link Pass#managedKeys}
  */
 public record SigningKey(String id, String secret, long createdMillis, String maker, boolean managedKeys) {
-    private static final String HMAC = "HmacSHA256";
     private static final int SIGNATURE_BYTES = 16;
 
     /**
@@ -24,14 +21,11 @@ public record SigningKey(String id, String secret, long createdMillis, String ma
      * @param path the key or the prefix that it covers, not encoded
      */
     public String sign(String terms, String path) {
-        try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), HMAC));
-            return HexFormat.of()
-                    .formatHex(mac.doFinal((terms + '\n' + path).getBytes(StandardCharsets.UTF_8)), 0, SIGNATURE_BYTES);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + HMAC, e);
-        }
+        byte[] signature = Hmacs.sign(
+                Hmacs.SHA_256,
+                secret.getBytes(StandardCharsets.UTF_8),
+                (terms + '\n' + path).getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().formatHex(signature, 0, SIGNATURE_BYTES);
     }
 
     @Override

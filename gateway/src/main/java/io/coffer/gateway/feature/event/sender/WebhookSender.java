@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.event.sender;
 
+import io.coffer.common.seal.Hmacs;
 import io.coffer.gateway.core.outbound.OutboundGuard;
 import io.coffer.gateway.core.outbound.WebAnswer;
 import io.coffer.gateway.core.outbound.WebClient;
@@ -12,22 +13,20 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** Posts each message with the signature of <a href="https://www.standardwebhooks.com">Standard Webhooks</a>. */
 final class WebhookSender implements EventSender {
-    private static final String ALGORITHM = "HmacSHA256";
 
     private final URI uri;
     private final TargetSecrets secrets;
-    private final SecretKeySpec key;
+    private final byte[] key;
     private final WebClient client;
     private final InstantSource clock;
 
     WebhookSender(TargetUrl url, TargetSecrets secrets, OutboundGuard guard, InstantSource clock) {
         this.uri = url.uri();
         this.secrets = secrets;
-        this.key = new SecretKeySpec(secrets.signingKey(), ALGORITHM);
+        this.key = secrets.signingKey();
         this.client = new WebClient(guard, secrets.trust(), TIMEOUT, WebClient.NO_BODY);
         this.clock = clock;
     }
@@ -36,8 +35,7 @@ final class WebhookSender implements EventSender {
     public void send(EventMessage message) throws IOException, GeneralSecurityException {
         String seconds = Long.toString(clock.instant().getEpochSecond());
         byte[] body = message.body();
-        Mac mac = Mac.getInstance(ALGORITHM);
-        mac.init(key);
+        Mac mac = Hmacs.keyed(Hmacs.SHA_256, key);
         mac.update((message.id() + "." + seconds + ".").getBytes(StandardCharsets.UTF_8));
         Map<String, String> headers = new HashMap<>(Map.of(
                 "Content-Type",

@@ -3,12 +3,12 @@ package io.coffer.gateway.feature.replication.pair;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.seal.Hmacs;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.replication.pair.LedgerPage.Stamp;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +34,6 @@ final class Ledger {
     private static final Duration REMOVALS_KEPT = Duration.ofDays(100);
 
     private static final int PAGES = 256;
-    private static final String HMAC = "HmacSHA256";
 
     private final MetadataService metadata;
     private final String pairing;
@@ -53,12 +51,7 @@ final class Ledger {
         this.metadata = metadata;
         this.pairing = pairing;
         this.clock = clock;
-        try {
-            mac = Mac.getInstance(HMAC);
-            mac.init(new SecretKeySpec(salt, HMAC));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + HMAC, e);
-        }
+        this.mac = Hmacs.keyed(Hmacs.SHA_256, salt);
     }
 
     private long fingerprint(String value) {

@@ -1,19 +1,27 @@
-package io.coffer.gateway.access.auth;
+package io.coffer.common.seal;
 
 import java.security.GeneralSecurityException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Computes an HMAC once, for protocols whose clients choose the algorithm. */
+/** Computes HMACs. A key has at least one byte. */
 public final class Hmacs {
+    public static final String SHA_1 = "HmacSHA1";
+    public static final String SHA_256 = "HmacSHA256";
+    public static final String SHA_512 = "HmacSHA512";
+
     private Hmacs() {}
 
-    /** @param key at least one byte */
     public static byte[] sign(String algorithm, byte[] key, byte[] text) {
+        return keyed(algorithm, key).doFinal(text);
+    }
+
+    /** For a text in several parts, or for several texts on one thread. */
+    public static Mac keyed(String algorithm, byte[] key) {
         try {
             Mac mac = Mac.getInstance(algorithm);
             mac.init(new SecretKeySpec(key, algorithm));
-            return mac.doFinal(text);
+            return mac;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java runtime has " + algorithm, e);
         }
