@@ -189,7 +189,7 @@ final class ShareHost {
         }
         try {
             if (managesService && !share.caFile().isEmpty() && machine.hidesFromServices(Path.of(share.caFile()))) {
-                works = dialogue.failed(
+                return dialogue.failed(
                         "share",
                         "%s: copy %s to a place such as /etc/ssl, because %s"
                                 .formatted(name, share.caFile(), Machine.HIDDEN_REASON));
