@@ -58,6 +58,10 @@ public final class Documents {
 
     /** The body of a request whose checksum headers are about something else. */
     public static ByteBuffer readUnverified(Request request) throws RequestException, IOException {
+        ByteBuffer known = request.notes().document();
+        if (known != null) {
+            return known;
+        }
         ObjectBody body = request.body();
         byte[] bytes = {};
         int length = 0;
@@ -71,6 +75,8 @@ public final class Documents {
             piece.get(bytes, length, more);
             length += more;
         }
-        return ByteBuffer.wrap(bytes, 0, length);
+        ByteBuffer document = ByteBuffer.wrap(bytes, 0, length);
+        request.notes().hasDocument(document.duplicate());
+        return document;
     }
 }

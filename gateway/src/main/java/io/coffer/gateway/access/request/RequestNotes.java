@@ -5,6 +5,7 @@ import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.CopySource;
 import io.coffer.gateway.core.xml.DeleteResult;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ public final class RequestNotes {
     private long objectSize = -1;
     private @Nullable ObjectVersion version;
     private @Nullable Source source;
+    private @Nullable ByteBuffer document;
     private SourceCharge sourceCharge = _ -> {};
     private DeferredCharge deferredCharge = () -> {};
     private List<DeleteResult.Outcome> deletions = List.of();
@@ -70,6 +72,16 @@ public final class RequestNotes {
 
     public @Nullable ObjectVersion version() {
         return version;
+    }
+
+    /** Keeps the body, so that the operation can be repeated. */
+    void hasDocument(ByteBuffer body) {
+        document = body;
+    }
+
+    /** The whole body, if {@link Documents} has read it. */
+    public @Nullable ByteBuffer document() {
+        return document == null ? null : document.duplicate();
     }
 
     public void copies(Source read) {

@@ -70,8 +70,8 @@ public final class S3Service implements ExchangeHandler, Measured {
 
     private static final int FIRST_SERVER_ERROR = 500;
 
-    /** An object that is replaced more often while it is asked for is for the client to ask for again. */
-    private static final int MAX_DECISIONS = 3;
+    /** A request that more new versions overtake gets ServiceUnavailable. */
+    private static final int MAX_DECISIONS = 32;
 
     /** Operations on buckets that partitions answer. */
     static final Set<String> LISTINGS =
@@ -503,7 +503,7 @@ public final class S3Service implements ExchangeHandler, Measured {
         };
     }
 
-    /** A decision that rests on a version is for that alone. Where another one came in between, it is taken again. */
+    /** A decision that depends on a version applies to no other. If a new version overtakes the operation, both are repeated. */
     private S3Response operate(Operation operation, Request decided, AccessQuestion question, CountedBody body)
             throws RequestException, IOException {
         Request request = decided;
@@ -513,7 +513,7 @@ public final class S3Service implements ExchangeHandler, Measured {
             } catch (RequestException e) {
                 boolean again = e.error() == RequestError.SERVICE_UNAVAILABLE
                         && !request.permit().equals(Permit.ANY)
-                        && !body.touched()
+                        && (!body.touched() || request.notes().document() != null)
                         && decisions < MAX_DECISIONS;
                 Permit now = again ? access.require(question) : request.permit();
                 if (now.equals(request.permit())) {

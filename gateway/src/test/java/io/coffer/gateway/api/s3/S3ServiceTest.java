@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -192,8 +193,8 @@ final class S3ServiceTest {
         assertThat(run(signed(theirs(), "PUT", "/mine")).status()).isEqualTo(200);
     }
 
-    /** Versions that the operation finds in turn, and whether they have the tag that lets others read them. */
-    private FakeExchange readReplaced(long[] versions, boolean[] tagged) throws RequestException {
+    /** The operation finds these versions in turn. A tag lets others read them. */
+    private FakeExchange readReplaced(boolean tagged, long... versions) throws RequestException {
         get.requests.clear();
         AccountId owner = PipelineFixture.OTHER.id();
         fixture.resources.policyOf("theirs", """
@@ -203,7 +204,7 @@ final class S3ServiceTest {
         fixture.resources.put("k", 1, owner, null, Map.of("a", "b"));
         get.script = request -> {
             int turn = get.requests.size() - 1;
-            Map<String, String> tags = tagged[turn] ? Map.of("a", "b") : Map.of();
+            Map<String, String> tags = tagged ? Map.of("a", "b") : Map.of();
             request.permit().check(fixture.resources.put("k", versions[turn], owner, null, tags));
             return S3Response.empty(200, Headers.EMPTY);
         };
@@ -212,15 +213,13 @@ final class S3ServiceTest {
 
     @Test
     void anObjectThatIsReplacedMeanwhileIsDecidedAboutAgain() throws RequestException {
-        assertThat(readReplaced(new long[] {1}, new boolean[] {true}).status()).isEqualTo(200);
-        assertThat(readReplaced(new long[] {2, 2}, new boolean[] {true, true}).status())
-                .isEqualTo(200);
+        assertThat(readReplaced(true, 1).status()).isEqualTo(200);
+        assertThat(readReplaced(true, 2, 2).status()).isEqualTo(200);
         assertThat(get.requests).hasSize(2);
-        assertError(readReplaced(new long[] {2, 2}, new boolean[] {false, false}), RequestError.ACCESS_DENIED);
+        assertError(readReplaced(false, 2, 2), RequestError.ACCESS_DENIED);
         assertThat(get.requests).hasSize(1);
-        assertError(
-                readReplaced(new long[] {2, 3, 4}, new boolean[] {true, true, true}), RequestError.SERVICE_UNAVAILABLE);
-        assertThat(get.requests).hasSize(3);
+        assertError(readReplaced(true, LongStream.range(2, 99).toArray()), RequestError.SERVICE_UNAVAILABLE);
+        assertThat(get.requests).hasSize(32);
     }
 
     @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.gateway.MemoryGateways;
+import io.coffer.gateway.core.http.Headers;
 import io.coffer.metaserver.memory.Interceptor;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,15 +57,42 @@ class SimultaneousChangesTest extends SwiftFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"Enabled", "Suspended"})
-    void aChangeOfAnObjectsAclThatAPostHasOvertakenMustBeRepeated(String versioning) {
+    void anAclThatAPostHasOvertakenGoesToTheNewVersion(String versioning) {
         setVersioning(versioning);
         publicObject();
         beforeTheNext(ObjectCommand.ChangeVersion.class, () -> team.expect(202, "POST", "/box/key", ""));
 
-        assertThat(s3.send("PUT", "/box/key?acl", "", "x-amz-acl", "private").status())
-                .isEqualTo(503);
+        Headers answer =
+                s3.ok("PUT", "/box/key?acl", "", "x-amz-acl", "private").headers();
 
-        s3.ok("PUT", "/box/key?acl", "", "x-amz-acl", "private");
+        visitor.expect(401, "GET", "/box/key", "");
+        assertThat(answer.first("x-amz-version-id"))
+                .isEqualTo(s3.ok("HEAD", "/box/key", "").headers().first("x-amz-version-id"));
+    }
+
+    @Test
+    void anAclInADocumentIsRepeatedToo() {
+        publicObject();
+        s3.ok("PUT", "/box/closed", "text");
+        String closed = s3.ok("GET", "/box/closed?acl", "").text();
+        beforeTheNext(ObjectCommand.ChangeVersion.class, () -> team.expect(202, "POST", "/box/key", ""));
+
+        s3.ok("PUT", "/box/key?acl", closed);
+
+        visitor.expect(401, "GET", "/box/key", "");
+    }
+
+    @Test
+    void anAclNeverGoesToTheVersionOfAnotherOwner() {
+        publicObject();
+        MemoryGateways.Client guest = store.newAccount("guest");
+        s3.ok("PUT", "/box?acl", "", "x-amz-acl", "public-read-write");
+        beforeTheNext(ObjectCommand.ChangeVersion.class, () -> guest.ok("PUT", "/box/key", "secret"));
+
+        assertThat(s3.send("PUT", "/box/key?acl", "", "x-amz-acl", "public-read")
+                        .status())
+                .isEqualTo(403);
+
         visitor.expect(401, "GET", "/box/key", "");
     }
 
