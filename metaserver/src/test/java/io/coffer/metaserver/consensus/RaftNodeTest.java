@@ -273,6 +273,11 @@ final class RaftNodeTest {
         mark(TextState.FULL);
         CompletableFuture<List<Outcome>> first = propose(group, "b", "two");
         CompletableFuture<List<Outcome>> second = propose(group, "c", "three");
+        // An entry that is not committed yet would not hold up the close.
+        await().atMost(PATIENCE)
+                .until(() -> slow.stream()
+                        .map(mark -> mark.resolveSibling(TextState.STALLED))
+                        .anyMatch(Files::exists));
         CompletableFuture<Void> closed = new CompletableFuture<>();
         Thread.ofPlatform().daemon().name("closer").start(() -> {
             try {

@@ -56,6 +56,9 @@ final class TextState implements ReplicatedState {
     /** A file beside the state's directory, while which is there the disk doesn't answer. */
     static final String SLOW = "slow";
 
+    /** A file beside {@link #SLOW}, which appears when an entry waits for the disk. */
+    static final String STALLED = "stalled";
+
     /** A file beside the state's directory. A state that is opened while it is there verifies nothing, as in earlier releases. */
     static final String UNVERIFIED = "unverified";
 
@@ -172,6 +175,7 @@ final class TextState implements ReplicatedState {
     @Override
     public synchronized List<Outcome> apply(LogPosition at, ByteBuffer batch) throws IOException {
         while (Files.exists(directory.resolveSibling(SLOW))) {
+            Files.writeString(directory.resolveSibling(STALLED), "");
             LockSupport.parkNanos(1_000_000);
         }
         if (Files.exists(directory.resolveSibling(FULL))) {
