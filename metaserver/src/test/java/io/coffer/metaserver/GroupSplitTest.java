@@ -30,6 +30,7 @@ import io.coffer.common.metadata.split.GetSplitStatus;
 import io.coffer.common.metadata.split.SplitCommand;
 import io.coffer.common.metadata.split.SplitQuery;
 import io.coffer.common.metadata.split.SplitStatus;
+import io.coffer.common.suite.LiveFiles;
 import io.coffer.common.suite.Suite;
 import io.coffer.common.unit.DataSize;
 import io.coffer.metaserver.background.SplitLimits;
@@ -44,7 +45,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -186,10 +186,9 @@ final class GroupSplitTest {
     }
 
     private List<Path> forkCopies(int server) throws IOException {
-        try (Stream<Path> files = Files.walk(cluster.directory(server).resolve("raft"), 2)) {
-            return files.filter(file -> file.getFileName().toString().startsWith("fork-"))
-                    .toList();
-        }
+        return LiveFiles.walk(cluster.directory(server).resolve("raft"))
+                .filter(file -> file.getFileName().toString().startsWith("fork-"))
+                .toList();
     }
 
     private Bucket bucket() throws RefusedException {

@@ -25,6 +25,7 @@ import io.coffer.common.metadata.cluster.ClusterCommand.InitializeCluster;
 import io.coffer.common.metadata.cluster.ClusterQuery.GetClusterId;
 import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.suite.LiveFiles;
 import io.coffer.metaserver.command.BatchLimits;
 import io.coffer.metaserver.consensus.RaftSettings;
 import java.io.IOException;
@@ -324,11 +325,10 @@ final class MetaServerTest {
 
     private static long logBytes(Path root) throws IOException {
         long bytes = 0;
-        try (var files = Files.walk(root)) {
-            for (Path file : files.filter(f -> f.getFileName().toString().startsWith("log_"))
-                    .toList()) {
-                bytes += Files.size(file);
-            }
+        for (Path file : LiveFiles.walk(root)
+                .filter(f -> f.getFileName().toString().startsWith("log_"))
+                .toList()) {
+            bytes += file.toFile().length();
         }
         return bytes;
     }

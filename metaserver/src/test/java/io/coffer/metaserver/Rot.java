@@ -1,6 +1,7 @@
 package io.coffer.metaserver;
 
 import io.coffer.common.id.GroupId;
+import io.coffer.common.suite.LiveFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -30,7 +31,8 @@ enum Rot {
 
     /** The files of this kind that a group has in a directory. */
     List<Path> files(Path directory, GroupId group) throws IOException {
-        try (Stream<Path> files = this == RECORDS ? Files.list(directory) : Files.walk(directoryOf(directory, group))) {
+        try (Stream<Path> files =
+                this == RECORDS ? Files.list(directory) : LiveFiles.walk(directoryOf(directory, group))) {
             return files.filter(file -> file.getFileName().toString().matches(names))
                     .sorted()
                     .collect(Collectors.toCollection(ArrayList::new));

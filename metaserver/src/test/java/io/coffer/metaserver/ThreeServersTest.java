@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.suite.LiveFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,13 +69,12 @@ final class ThreeServersTest {
         for (int i = 0; i < ThreeServers.COUNT; i++) {
             Path node = directory.resolve("node-" + i);
             if (Files.exists(node)) {
-                try (Stream<Path> files = Files.walk(node)) {
-                    first.add(files.map(file -> file.getFileName().toString())
-                            .filter(name -> name.startsWith("log_"))
-                            .mapToLong(name -> Long.parseLong(name.replaceAll("log_(inprogress_)?(\\d+).*", "$2")))
-                            .min()
-                            .orElseThrow());
-                }
+                first.add(LiveFiles.walk(node)
+                        .map(file -> file.getFileName().toString())
+                        .filter(name -> name.startsWith("log_"))
+                        .mapToLong(name -> Long.parseLong(name.replaceAll("log_(inprogress_)?(\\d+).*", "$2")))
+                        .min()
+                        .orElseThrow());
             }
         }
         return first;

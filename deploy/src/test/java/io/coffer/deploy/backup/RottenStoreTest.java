@@ -15,6 +15,7 @@ import io.coffer.common.backup.BackupSummary;
 import io.coffer.common.backup.BackupWriter;
 import io.coffer.common.backup.DirectoryTarget;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.suite.LiveFiles;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.single.AcceptedLosses;
 import io.coffer.deploy.single.CofferServer;
@@ -258,7 +259,7 @@ final class RottenStoreTest {
     }
 
     private void rot(String directory) throws IOException {
-        try (Stream<Path> files = Files.walk(temp.resolve(directory + "/meta"))) {
+        try (Stream<Path> files = LiveFiles.walk(temp.resolve(directory + "/meta"))) {
             List<Path> blobs =
                     files.filter(file -> file.toString().endsWith(".blob")).toList();
             assertThat(blobs).isNotEmpty();

@@ -3,13 +3,12 @@ package io.coffer.deploy.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.suite.LiveFiles;
 import io.coffer.common.suite.Suite;
 import io.coffer.deploy.cli.admin.AdminClient;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,8 +47,8 @@ final class MovedSystemGroupTest {
     }
 
     private long logsOfTheFounder() throws IOException {
-        try (Stream<Path> files = Files.walk(directory.resolve("meta"))) {
-            return files.filter(file -> file.endsWith("raft-meta")).count();
-        }
+        return LiveFiles.walk(directory.resolve("meta"))
+                .filter(file -> file.endsWith("raft-meta"))
+                .count();
     }
 }

@@ -2,6 +2,7 @@ package io.coffer.it.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.LiveFiles;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.ClusterProcesses;
 import io.coffer.it.LoopFileSystem;
@@ -18,7 +19,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -117,12 +117,9 @@ class FullMetaserverIT {
             assertThat(cluster.values(NAME, "coffer_metadata_stopped"))
                     .as("groups that stopped there")
                     .contains(1.0);
-            try (Stream<Path> votes =
-                    Files.find(files.root(), Integer.MAX_VALUE, (file, _) -> file.endsWith("raft-meta"))) {
-                assertThat(votes)
-                        .isNotEmpty()
-                        .allSatisfy(vote -> assertThat(vote).isNotEmptyFile());
-            }
+            assertThat(LiveFiles.walk(files.root()).filter(file -> file.endsWith("raft-meta")))
+                    .isNotEmpty()
+                    .allSatisfy(vote -> assertThat(vote).isNotEmptyFile());
         }
         Files.delete(other);
         requireAllAfterItsReturn(s3);

@@ -3,11 +3,11 @@ package io.coffer.it.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.suite.LiveFiles;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.HostNetwork;
 import io.coffer.it.JoinedCluster;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -189,8 +188,7 @@ class SplitFaultsIT {
 
     /** A member has this directory only during the pause. */
     private boolean hasCopyForChild(String metaserver) throws IOException {
-        try (Stream<Path> files = Files.walk(directory.resolve(metaserver).resolve("data"), 4)) {
-            return files.anyMatch(file -> file.getFileName().toString().startsWith("fork-"));
-        }
+        return LiveFiles.walk(directory.resolve(metaserver).resolve("data"))
+                .anyMatch(file -> file.getFileName().toString().startsWith("fork-"));
     }
 }

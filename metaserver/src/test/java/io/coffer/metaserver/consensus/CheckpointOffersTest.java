@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.suite.LiveFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,7 +23,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -132,9 +132,7 @@ final class CheckpointOffersTest {
         SnapshotInfo checkpoint = new FileListSnapshotInfo(files, TermIndex.valueOf(3, 700));
         assertThatThrownBy(() -> offers.offer(GROUP, member, checkpoint, TextState.CHECK, () -> true))
                 .isInstanceOf(DamagedFileException.class);
-        try (Stream<Path> received = Files.walk(directory.resolve("member"))) {
-            assertThat(received).noneMatch(file -> file.endsWith(TextState.TABLE + 1));
-        }
+        assertThat(LiveFiles.walk(directory.resolve("member"))).noneMatch(file -> file.endsWith(TextState.TABLE + 1));
     }
 
     @Test

@@ -15,6 +15,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.suite.LiveFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -182,11 +183,10 @@ final class CheckpointTransferTest {
 
     /** The tables of a node's state, by the system's numbers for their contents: a copy has another. */
     private Set<Object> tables(int node) throws IOException {
-        try (Stream<Path> files = Files.walk(group(node).resolve("store"))) {
-            return files.filter(file -> file.getFileName().toString().startsWith(TextState.TABLE))
-                    .map(CheckpointTransferTest::inode)
-                    .collect(Collectors.toSet());
-        }
+        return LiveFiles.walk(group(node).resolve("store"))
+                .filter(file -> file.getFileName().toString().startsWith(TextState.TABLE))
+                .map(CheckpointTransferTest::inode)
+                .collect(Collectors.toSet());
     }
 
     private static Object inode(Path file) {

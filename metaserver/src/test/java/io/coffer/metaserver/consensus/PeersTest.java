@@ -17,6 +17,7 @@ import ch.qos.logback.classic.Logger;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.common.suite.LiveFiles;
 import io.coffer.metaserver.command.Outcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,7 +34,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -369,12 +369,11 @@ final class PeersTest {
     }
 
     private long firstLogIndex(int node) throws IOException {
-        try (Stream<Path> files = Files.walk(directory.resolve("node-" + node))) {
-            return files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.startsWith("log_"))
-                    .mapToLong(name -> Long.parseLong(name.replaceAll("log_(inprogress_)?(\\d+).*", "$2")))
-                    .min()
-                    .orElseThrow();
-        }
+        return LiveFiles.walk(directory.resolve("node-" + node))
+                .map(file -> file.getFileName().toString())
+                .filter(name -> name.startsWith("log_"))
+                .mapToLong(name -> Long.parseLong(name.replaceAll("log_(inprogress_)?(\\d+).*", "$2")))
+                .min()
+                .orElseThrow();
     }
 }

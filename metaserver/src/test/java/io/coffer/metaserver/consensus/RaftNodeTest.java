@@ -18,6 +18,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.io.NoSpaceException;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.suite.LiveFiles;
 import io.coffer.metaserver.command.Outcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -405,12 +406,11 @@ final class RaftNodeTest {
     }
 
     private static Path openSegment(Path root) throws IOException {
-        try (Stream<Path> files = Files.walk(root)) {
-            return files.filter(file -> file.toString().contains("9b01"))
-                    .filter(file -> file.getFileName().toString().startsWith("log_inprogress"))
-                    .findFirst()
-                    .orElseThrow();
-        }
+        return LiveFiles.walk(root)
+                .filter(file -> file.toString().contains("9b01"))
+                .filter(file -> file.getFileName().toString().startsWith("log_inprogress"))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static long endOfWritten(Path segment) throws IOException {
@@ -423,34 +423,31 @@ final class RaftNodeTest {
     }
 
     private static long firstLogIndex(Path root) throws IOException {
-        try (Stream<Path> files = Files.walk(root)) {
-            return files.filter(file -> file.toString().contains("9b01"))
-                    .map(file -> file.getFileName().toString())
-                    .filter(name -> name.startsWith("log_"))
-                    .mapToLong(name -> Long.parseLong(
-                            name.replace("log_", "").replace("inprogress_", "").replaceAll("-.*", "")))
-                    .min()
-                    .orElseThrow();
-        }
+        return LiveFiles.walk(root)
+                .filter(file -> file.toString().contains("9b01"))
+                .map(file -> file.getFileName().toString())
+                .filter(name -> name.startsWith("log_"))
+                .mapToLong(name -> Long.parseLong(
+                        name.replace("log_", "").replace("inprogress_", "").replaceAll("-.*", "")))
+                .min()
+                .orElseThrow();
     }
 
     private static long logBytes(Path root) throws IOException {
         long bytes = 0;
-        try (Stream<Path> files = Files.walk(root)) {
-            for (Path file : files.filter(f -> f.getFileName().toString().startsWith("log_"))
-                    .toList()) {
-                bytes += Files.exists(file) ? Files.size(file) : 0;
-            }
+        for (Path file : LiveFiles.walk(root)
+                .filter(f -> f.getFileName().toString().startsWith("log_"))
+                .toList()) {
+            bytes += file.toFile().length();
         }
         return bytes;
     }
 
     private static List<Path> checkpoints(Path root) throws IOException {
-        try (Stream<Path> files = Files.walk(root)) {
-            return files.filter(file -> file.toString().contains("9b01"))
-                    .filter(file -> file.getParent().getFileName().toString().equals("sm"))
-                    .toList();
-        }
+        return LiveFiles.walk(root)
+                .filter(file -> file.toString().contains("9b01"))
+                .filter(file -> file.getParent().getFileName().toString().equals("sm"))
+                .toList();
     }
 
     private static void copy(Path from, Path to) throws IOException {
