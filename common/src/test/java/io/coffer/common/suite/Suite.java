@@ -26,6 +26,9 @@ public final class Suite {
     /** The console in a real browser. */
     public static final String CONSOLE = "console";
 
+    /** The whole product under faults, compared with a model of what its clients were told. */
+    public static final String MODEL = "model";
+
     /** The test also runs in every build, with a share of its seeds and rounds. */
     public static final String QUICK = "quick";
 
