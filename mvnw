@@ -37,19 +37,23 @@ JAVA_HOME="$("$(dirname "$0")/.mvn/find-jdk")" || exit 1
 export JAVA_HOME
 
 # The second one: tell the poms when all modules are verified with their tests (the profile whole-build), which they cannot find out themselves.
-whole=
+whole= results=
 for word in "$@"; do
   case $word in
   -DskipTests* | -Dmaven.test.skip* | -Dtest=* | -Dit.test=* | -P*unchecked*) whole=no ;;
   verify) whole=${whole:-yes} ;;
-  clean | -[BeoqUV] | -ntp | -[DP]?*) ;;
+  clean | -[BeoqUV] | -ntp) ;;
+  -[DP]?*) results=none ;;
   *) whole=no ;;
   esac
 done
 if [ "$whole" = yes ] && [ -d .mvn ]; then
   # The reports of an earlier run must not count for this one.
   find . -maxdepth 3 -path '*/target/*-reports' -prune -exec rm -rf {} +
-  set -- -Dcoffer.whole "$@"
+  rm -f target/times
+  # The slow tier need not repeat the classes of a run whose tests no property has changed.
+  [ -n "$results" ] || results=$(.ci/results 2>/dev/null) || results=none
+  set -- -T 2 "-Dcoffer.whole=$results" "$@"
 fi
 
 # OS specific support.

@@ -31,6 +31,7 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+    <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss.SSSX</maven.build.timestamp.format>
     <maven.compiler.release>25</maven.compiler.release>
 
     <!-- Libraries that ship -->
@@ -118,6 +119,18 @@
 
     <!-- What every JVM of ours gets, in tests as in production (see deploy/src/main/launcher/jvm.options). -->
     <coffer.jvm.flags>--add-modules=jdk.incubator.vector --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders</coffer.jvm.flags>
+    <!-- A JVM that lives for minutes on busy cores gets a simple collector, large pages where they exist, and an optimizer that inlines little. -->
+    <!-- The first compiler alone would get a code cache of 48 MB, too little for the two releases that the rolling upgrade loads. -->
+    <coffer.brief.flags>-XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=4 -XX:ReservedCodeCacheSize=240m</coffer.brief.flags>
+    <!-- The JVM flags of all tests, under Maven and under integration-tests/run. -->
+    <coffer.test.flags>${coffer.jvm.flags} ${coffer.brief.flags} -ea -Xmx${coffer.test.heap} -Djunit.jupiter.execution.timeout.threaddump.enabled=true</coffer.test.flags>
+    <!-- Simulations make virtual threads whose turns they decide themselves, which the JDK can do but doesn't offer. -->
+    <!-- Tracked threads of finished simulations would keep their buffers until a long search runs out of memory. -->
+    <coffer.unit.flags>${coffer.test.flags} --add-opens=java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false -XX:TieredStopAtLevel=${coffer.test.compiler} -Dio.netty.leakDetection.level=paranoid -Dcoffer.test.log=${coffer.test.log}</coffer.unit.flags>
+    <!-- Half of a core, which the servers need, would go into compiling well what runs for a minute. -->
+    <!-- Two classes run at a time where they say that they may (OwnStore, OwnCluster): each leaves a part of two cores idle. -->
+    <coffer.integration.flags>${coffer.test.flags} -XX:TieredStopAtLevel=1 -Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.config.executor-service=worker_thread_pool -Djunit.jupiter.execution.parallel.config.strategy=fixed -Djunit.jupiter.execution.parallel.config.fixed.parallelism=2</coffer.integration.flags>
+    <coffer.test.log>WARN</coffer.test.log>
     <!-- Builds that want the program only set it. -->
     <coffer.skipTestCompile>false</coffer.skipTestCompile>
     <coffer.classes>classes</coffer.classes>
@@ -131,8 +144,8 @@
     <coffer.test.heap>768m</coffer.test.heap>
     <!-- Classes of unit tests that run at a time. Many wait more than they compute, above all the metaserver's. -->
     <coffer.test.forks>2</coffer.test.forks>
-    <!-- Of the unit tests' JVMs: 1 where compiling well costs more than it gives back, and nothing is done in vectors. -->
-    <coffer.test.compiler>4</coffer.test.compiler>
+    <!-- The highest compiler of the unit tests' JVMs. The second one (4) pays off only in modules whose tests compute for long, or in vectors. -->
+    <coffer.test.compiler>1</coffer.test.compiler>
     <skipTests>false</skipTests>
   </properties>
 
@@ -519,6 +532,15 @@
     </dependencies>
   </dependencyManagement>
 
+  <dependencies>
+    <!-- For integration-tests/run. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
   <build>
     <outputDirectory>${project.build.directory}/${coffer.classes}</outputDirectory>
     <pluginManagement>
@@ -557,6 +579,10 @@
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>${dependency-plugin.version}</version>
+        </plugin>
+        <plugin>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>${antrun-plugin.version}</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -627,9 +653,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire-plugin.version}</version>
           <configuration>
-            <!-- Simulations make virtual threads whose turns they decide themselves, which the JDK can do but doesn't offer. -->
-            <!-- Tracked threads of finished simulations would keep their buffers until a long search runs out of memory. -->
-            <argLine>${coffer.jvm.flags} --add-opens=java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false -XX:TieredStopAtLevel=${coffer.test.compiler} -Xmx${coffer.test.heap} -Dio.netty.leakDetection.level=paranoid</argLine>
+            <argLine>${coffer.unit.flags}</argLine>
             <forkCount>${coffer.test.forks}</forkCount>
             <reuseForks>true</reuseForks>
             <trimStackTrace>false</trimStackTrace>
@@ -637,7 +661,6 @@
             <systemPropertyVariables>
               <coffer.thorough>${coffer.thorough}</coffer.thorough>
               <junit.jupiter.execution.timeout.default>${coffer.test.limit}</junit.jupiter.execution.timeout.default>
-              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
             </systemPropertyVariables>
             <includes>
               <include>**/*Test.java</include>
@@ -649,9 +672,8 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire-plugin.version}</version>
           <configuration>
-            <!-- One at a time, as they share a store. Half of a core, which the servers need, would go into compiling well what runs for a minute. -->
-            <!-- The first compiler alone gets a code cache of 48 MB, too little for the two releases that the rolling upgrade loads. -->
-            <argLine>${coffer.jvm.flags} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xmx${coffer.test.heap}</argLine>
+            <argLine>${coffer.integration.flags}</argLine>
+            <!-- One JVM, because the tests share a store. -->
             <forkCount>1</forkCount>
             <reuseForks>true</reuseForks>
             <trimStackTrace>false</trimStackTrace>
@@ -659,7 +681,6 @@
             <systemPropertyVariables>
               <coffer.thorough>${coffer.thorough}</coffer.thorough>
               <junit.jupiter.execution.timeout.default>${coffer.test.limit}</junit.jupiter.execution.timeout.default>
-              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
             </systemPropertyVariables>
             <includes>
               <include>**/*IT.java</include>
@@ -745,16 +766,31 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <!-- The arguments with which integration-tests/run starts the JVM. They get the time at which the build began, so any later edit is newer. -->
+          <execution>
+            <id>test-options</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${coffer.skipTestCompile}</skip>
+              <target unless="maven.test.skip">
+                <property name="test.path" refid="maven.test.classpath"/>
+                <echo file="${project.build.directory}/unit.options">${coffer.unit.flags} -cp "${test.path}"</echo>
+                <echo file="${project.build.directory}/integration.options">${coffer.integration.flags} -cp "${test.path}"</echo>
+                <touch file="${project.build.directory}/unit.options" datetime="${maven.build.timestamp}" pattern="${maven.build.timestamp.format}"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
   <profiles>
-    <profile>
-      <!-- Continuous integration; .ci/run installs what these tests need. -->
-      <id>ci</id>
-      <properties>
-        <coffer.tags>none() | quick | ci</coffer.tags>
-      </properties>
-    </profile>
     <profile>
       <!-- Every test, with all seeds and rounds. -->
       <id>all</id>
@@ -825,7 +861,75 @@
       </activation>
       <properties>
         <maven.test.failure.ignore>true</maven.test.failure.ignore>
+        <coffer.times>${maven.multiModuleProjectDirectory}/target/times</coffer.times>
       </properties>
+      <build>
+        <plugins>
+          <!-- The ends of the phases, for .ci/report. -->
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>began</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <exec executable="date" output="${coffer.times}" append="true">
+                      <arg value="+%s ${project.artifactId} began"/>
+                    </exec>
+                  </target>
+                </configuration>
+              </execution>
+              <execution>
+                <id>compiled</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <exec executable="date" output="${coffer.times}" append="true">
+                      <arg value="+%s ${project.artifactId} compilation"/>
+                    </exec>
+                  </target>
+                </configuration>
+              </execution>
+              <execution>
+                <id>tested</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <exec executable="date" output="${coffer.times}" append="true">
+                      <arg value="+%s ${project.artifactId} unit tests"/>
+                    </exec>
+                  </target>
+                </configuration>
+              </execution>
+              <execution>
+                <id>formatted</id>
+                <inherited>false</inherited>
+                <phase>verify</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <exec executable="date" output="${coffer.times}" append="true">
+                      <arg value="+%s ${project.artifactId} format"/>
+                    </exec>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- ./mvnw -q -Pbench -pl common -am -DskipTests verify -Dbench=Crc: runs the JMH benchmarks whose names match. -->

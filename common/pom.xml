@@ -16,6 +16,7 @@
 
   <properties>
     <coffer.bench.skip>false</coffer.bench.skip>
+    <coffer.test.compiler>4</coffer.test.compiler>
   </properties>
 
   <dependencies>

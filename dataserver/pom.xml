@@ -16,6 +16,9 @@
 
   <properties>
     <coffer.bench.skip>false</coffer.bench.skip>
+    <coffer.test.compiler>4</coffer.test.compiler>
+    <!-- The tests break disks by the thousand, and the server has something to say to each; -Dcoffer.test.log=INFO shows it. -->
+    <coffer.test.log>OFF</coffer.test.log>
   </properties>
 
   <dependencies>
@@ -71,18 +74,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <!-- The tests break disks by the thousand, and the server has something to say to each; -Dcoffer.test.log=INFO shows it. -->
-            <coffer.test.log>OFF</coffer.test.log>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

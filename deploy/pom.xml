@@ -126,7 +126,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Last, because ./coffer takes these files as the sign that the build is complete. -->
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
@@ -144,6 +143,25 @@
                   <directory>src/main/launcher</directory>
                 </resource>
               </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Last, because ./coffer takes this file as the sign that the build is complete. It gets the time at which the build began. -->
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>built</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+              <target>
+                <touch file="${project.build.directory}/built" datetime="${maven.build.timestamp}" pattern="${maven.build.timestamp.format}"/>
+              </target>
             </configuration>
           </execution>
         </executions>
@@ -428,7 +446,6 @@
           <!-- Not the exec plugin, because all steps of one plugin run together and this one must be the last. -->
           <plugin>
             <artifactId>maven-antrun-plugin</artifactId>
-            <version>${antrun-plugin.version}</version>
             <executions>
               <execution>
                 <id>offline-archive</id>

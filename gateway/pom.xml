@@ -182,7 +182,6 @@
       <!-- Takes Node.js from Maven Central, and builds the console if it has changed. -->
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>${antrun-plugin.version}</version>
         <dependencies>
           <dependency>
             <groupId>com.microsoft.playwright</groupId>

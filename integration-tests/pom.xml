@@ -15,12 +15,11 @@
   <description>Stock clients against a running Coffer, and the rules of the house.</description>
 
   <properties>
-    <!-- -Dcoffer.it.parallel=false runs one class after the other. -->
-    <coffer.it.parallel>true</coffer.it.parallel>
     <!-- The house rules share one import of all classes. -->
     <coffer.test.forks>1</coffer.test.forks>
     <!-- Two classes at a time share it. -->
-    <coffer.test.heap>1g</coffer.test.heap>
+    <coffer.test.heap>1500m</coffer.test.heap>
+    <coffer.test.compiler>4</coffer.test.compiler>
   </properties>
 
   <dependencies>
@@ -170,17 +169,10 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <properties>
-            <!-- Two classes at a time where they say that they may (OwnStore, OwnCluster): each leaves a part of two cores idle. -->
-            <configurationParameters>
-              junit.jupiter.execution.parallel.enabled = ${coffer.it.parallel}
-              junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
-              junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 2
-              junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
-            </configurationParameters>
-          </properties>
+          <!-- integration-tests/run sets the same variables. -->
           <environmentVariables>
+            <!-- A source that is edited during the tests must not make ./coffer replace the program under them. -->
+            <KEEP_COFFER_BUILD>yes</KEEP_COFFER_BUILD>
             <!-- Testcontainers' cleaner is an image of its own, to be fetched; the tests remove what they started. -->
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
             <!-- Where containers' ports are published; in a container it would ask another one. -->
@@ -201,6 +193,40 @@
       </activation>
       <build>
         <plugins>
+          <!-- The parent names this plugin, so it runs before Failsafe in the same phase. -->
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>trained</id>
+                <phase>integration-test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <exec executable="date" output="${coffer.times}" append="true">
+                      <arg value="+%s ${project.artifactId} class caches"/>
+                    </exec>
+                  </target>
+                </configuration>
+              </execution>
+              <execution>
+                <id>integrated</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <exec executable="date" output="${coffer.times}" append="true">
+                      <arg value="+%s ${project.artifactId} integration tests"/>
+                    </exec>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
@@ -229,6 +255,17 @@
                 </goals>
                 <configuration>
                   <executable>${project.basedir}/../.ci/report</executable>
+                </configuration>
+              </execution>
+              <execution>
+                <id>results</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/../.ci/results</executable>
+                  <commandlineArgs>${coffer.whole}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

@@ -16,7 +16,6 @@
 
   <properties>
     <coffer.bench.skip>false</coffer.bench.skip>
-    <coffer.test.compiler>1</coffer.test.compiler>
     <coffer.test.forks>4</coffer.test.forks>
   </properties>
 
