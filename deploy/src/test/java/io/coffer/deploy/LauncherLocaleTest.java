@@ -60,7 +60,8 @@ final class LauncherLocaleTest {
     private Path launcher(String source, String name, String java) throws IOException {
         script("runtime/bin/java", "#!/bin/sh\n" + java + "\n");
         script(".mvn/find-jdk", "#!/bin/sh\necho '" + home.resolve("runtime") + "'\n");
-        script("deploy/target/tool.options", "");
+        script(".mvn/newer", "#!/bin/sh\n");
+        script("deploy/target/built", "");
         for (String directory : List.of("conf", "deploy/src/main/launcher")) {
             script(directory + "/memory.sh", Files.readString(Path.of("src/main/launcher/memory.sh")));
         }

@@ -166,7 +166,7 @@ final class Pod implements AutoCloseable {
             Files.createSymbolicLink(root.resolve(link), Path.of("usr", link));
         }
         Path launcher = Files.createDirectories(root.resolve("opt/coffer/bin")).resolve("coffer");
-        Files.writeString(launcher, "#!/bin/sh\nexec '" + CofferCommand.program() + "' \"$@\"\n");
+        Files.writeString(launcher, "#!/bin/sh\nKEEP_COFFER_BUILD=yes exec '" + CofferCommand.program() + "' \"$@\"\n");
         Files.setAttribute(launcher, "unix:mode", 0755);
         Path etc = Files.createDirectory(root.resolve("etc"));
         Files.writeString(etc.resolve("nsswitch.conf"), "hosts: files\n");

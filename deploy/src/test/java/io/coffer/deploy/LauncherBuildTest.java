@@ -1,0 +1,161 @@
+package io.coffer.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs {@code ./coffer} in a built checkout in which scripts stand for Maven and for the JVM. */
+final class LauncherBuildTest {
+    private static final String SOURCE = "gateway/src/main/java/Source.java";
+    private static final String BUILD = "sleep 0.2; echo new > deploy/target/coffer.jar; touch deploy/target/built";
+
+    @TempDir
+    private Path home;
+
+    @BeforeEach
+    void makeCheckout() throws IOException {
+        for (String name : List.of("coffer", ".mvn/newer", "deploy/src/main/launcher/memory.sh")) {
+            write(name, Files.readString(Path.of("..", name)));
+        }
+        for (String module : List.of(".", "proto", "common", "metaserver", "dataserver", "gateway", "deploy")) {
+            write(module + "/pom.xml", "");
+            write(module + "/src/main/java/Source.java", "");
+        }
+        write("gateway/src/main/console/package.json", "");
+        write(".mvn/find-jdk", "#!/bin/sh\necho '" + home.resolve("jdk") + "'\n");
+        write("jdk/bin/java", "#!/bin/sh\ncat deploy/target/coffer.jar\n");
+        write("deploy/target/coffer.jar", "old\n");
+        write("deploy/target/train", "");
+        write("deploy/target/built", "");
+        write("builds", "");
+        maven(BUILD);
+        FileTime earlier = FileTime.from(Instant.now().minusSeconds(60));
+        try (Stream<Path> files = Files.walk(home)) {
+            for (Path file : files.toList()) {
+                Files.setLastModifiedTime(file, earlier);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {SOURCE, "pom.xml", "proto/src/main/proto/new.proto", "gateway/src/main/console/package.json"})
+    void aChangedSourceIsBuiltOnce(String source) throws Exception {
+        write(source, "changed");
+
+        assertThat(output(start(Map.of()))).isEqualTo("new\n");
+        assertThat(output(start(Map.of()))).isEqualTo("new\n");
+        assertThat(builds()).isEqualTo(1);
+    }
+
+    @Test
+    void aDeletedSourceIsNoticed() throws Exception {
+        Files.delete(home.resolve(SOURCE));
+
+        assertThat(output(start(Map.of()))).isEqualTo("new\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"README.md", "gateway/src/test/java/ATest.java", "gateway/src/main/console/node_modules/a"})
+    void otherFilesCauseNoBuild(String file) throws Exception {
+        write(file, "changed");
+
+        assertThat(output(start(Map.of()))).isEqualTo("old\n");
+    }
+
+    @Test
+    void theBuildCanBeKept() throws Exception {
+        write(SOURCE, "changed");
+
+        assertThat(output(start(Map.of("KEEP_COFFER_BUILD", "yes")))).isEqualTo("old\n");
+    }
+
+    @Test
+    void theProcessesThatTheProgramStartsKeepTheBuild() throws Exception {
+        write("jdk/bin/java", "#!/bin/sh\n[ -z \"$CHILD\" ] || exit 0\ntouch " + SOURCE + "\nCHILD=yes ./coffer\n");
+
+        assertThat(output(start(Map.of()))).isEmpty();
+        assertThat(builds()).isZero();
+    }
+
+    @Test
+    void commandsThatStartTogetherShareOneBuild() throws Exception {
+        write(SOURCE, "changed");
+        List<Process> processes = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            processes.add(start(Map.of()));
+        }
+
+        for (Process process : processes) {
+            assertThat(output(process)).isEqualTo("new\n");
+        }
+        assertThat(builds()).isEqualTo(1);
+    }
+
+    @Test
+    void aRunningServerKeepsItsJar() throws Exception {
+        write(SOURCE, "changed");
+        try (var jar = Files.newInputStream(home.resolve("deploy/target/coffer.jar"))) {
+            assertThat(output(start(Map.of()))).isEqualTo("new\n");
+
+            assertThat(jar).hasContent("old\n");
+        }
+    }
+
+    @Test
+    void afterAFailedBuildTheOldProgramDoesNotRun() throws Exception {
+        write(SOURCE, "changed");
+        maven("exit 1");
+        Process failing = start(Map.of());
+        assertThat(failing.getInputStream()).isEmpty();
+        assertThat(failing.waitFor()).isEqualTo(1);
+
+        maven(BUILD);
+        assertThat(output(start(Map.of()))).isEqualTo("new\n");
+    }
+
+    private void maven(String commands) throws IOException {
+        write("mvnw", "#!/bin/sh\necho >> builds\n" + commands + "\n");
+    }
+
+    private int builds() throws IOException {
+        return Files.readAllLines(home.resolve("builds")).size();
+    }
+
+    private Process start(Map<String, String> variables) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(home.resolve("coffer").toString())
+                .directory(home.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        builder.environment().keySet().removeIf(name -> !name.equals("PATH"));
+        builder.environment().putAll(variables);
+        return builder.start();
+    }
+
+    private static String output(Process process) throws Exception {
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).isZero();
+        return output;
+    }
+
+    private void write(String name, String text) throws IOException {
+        Path file = home.resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    }
+}
