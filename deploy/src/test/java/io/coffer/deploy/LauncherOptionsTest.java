@@ -3,14 +3,17 @@ package io.coffer.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.checksum.KernelProbe;
+import io.coffer.common.suite.Suite;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import jdk.incubator.vector.IntVector;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The JVMs of tests have the vector module from their start. Those of servers don't, so this test starts one with the launcher's flags. */
+@Tag(Suite.RELEASE)
 class LauncherOptionsTest {
     @ParameterizedTest
     @CsvSource({"-Dcoffer.vectors=true, true", "-Dcoffer.vectors=False, false", "-XX:TieredStopAtLevel=1, false"})

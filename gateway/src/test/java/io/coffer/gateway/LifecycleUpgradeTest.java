@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.api.s3.FakeExchange;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Earlier releases would misread MinIO's additions to lifecycle rules. */
+@Tag(Suite.UPGRADE)
 final class LifecycleUpgradeTest {
     @AutoClose
     private final MemoryGateways store = new MemoryGateways();

@@ -2,16 +2,19 @@ package io.coffer.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.metaserver.memory.Interceptor;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A request that finds no metadata waits for them once, however many of its steps would ask. */
+@Tag(Suite.FEATURES)
 final class MetadataOutageTest {
     /** Four attempts fit into the deadline of these gateways, and one into the brief wait after it. A slow machine makes fewer. */
     private static final int ATTEMPTS_OF_ONE_WAIT = 5;

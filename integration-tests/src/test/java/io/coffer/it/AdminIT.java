@@ -30,7 +30,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** {@code coffer admin} as its own process against a running store: the contract that scripts hold on to. */
 @Isolated("it measures how soon a key is refused")
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 final class AdminIT {
     private static final Duration DISABLED_WITHIN = Duration.ofSeconds(2);
 

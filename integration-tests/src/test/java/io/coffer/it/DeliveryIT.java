@@ -20,7 +20,6 @@ import software.amazon.awssdk.core.sync.RequestBody;
 /** A delivery host of a real process, with the command line and a cache on disk. */
 @OwnStore
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 final class DeliveryIT {
     private static final String HOST = "films.cdn.example.test";
 

@@ -25,7 +25,6 @@ import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 /** Does what {@code docs/use/encryption.md} says, in its words. */
 @OwnStore
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 class EncryptionPageIT {
     private static final String BODY = "the backup server's secret";
 

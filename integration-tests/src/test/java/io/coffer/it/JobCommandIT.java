@@ -19,7 +19,6 @@ import tools.jackson.databind.JsonNode;
 /** {@code coffer admin job} on a single node. */
 @OwnStore
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 class JobCommandIT {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final Map<String, String> ROOT_KEY = Map.of(

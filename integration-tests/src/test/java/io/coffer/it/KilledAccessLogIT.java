@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The access log of a process that is stopped has every line, and that of one that is killed has all that had left its memory. */
 @OwnStore
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 class KilledAccessLogIT {
     private static final int REQUESTS = 60;
 

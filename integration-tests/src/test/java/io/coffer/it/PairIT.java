@@ -22,7 +22,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** The start and the end of a pairing between two real stores, with their refusals. */
 @OwnStore
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 class PairIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

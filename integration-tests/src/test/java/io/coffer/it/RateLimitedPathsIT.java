@@ -22,7 +22,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** Every way to a bucket's objects passes the limits of its owner, and paced bytes stay intact. */
 @OwnStore
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 final class RateLimitedPathsIT {
     private static final int SIZE = 300_001;
 

@@ -20,6 +20,7 @@ import io.coffer.common.metadata.cluster.NodeCommand.RegisterNode;
 import io.coffer.common.metadata.cluster.NodeCommand.RemoveNode;
 import io.coffer.common.metadata.cluster.NodeCommand.SetNodeState;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.background.Background;
@@ -30,10 +31,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The version of a cluster whose metaservers know different ones. */
+@Tag(Suite.UPGRADE)
 final class ClusterUpgradeTest {
     private static final int NEWEST = KnownVersions.OWN.newest();
 

@@ -9,13 +9,16 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
+import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.consensus.ScrubPace;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member of a group whose files rot is replaced from the intact ones, however the damage is found. */
+@Tag(Suite.CLUSTER)
 final class DamagedMemberTest {
     private static final int KEYS = 20;
 

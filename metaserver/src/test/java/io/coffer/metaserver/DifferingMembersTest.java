@@ -10,6 +10,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.state.bucket.BucketRows;
 import io.coffer.metaserver.state.bucket.Usage;
 import io.coffer.metaserver.store.GroupKind;
@@ -22,11 +23,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** One of three metaservers has another state than the others: an operator is told, and the group goes on. */
+@Tag(Suite.CLUSTER)
 final class DifferingMembersTest {
     @TempDir
     Path directory;

@@ -52,6 +52,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real metaservers split a group through Raft while a client writes. */
+@Tag(Suite.CLUSTER)
 final class GroupSplitTest {
     private static final SplitLimits LIMITS =
             new SplitLimits(300, DataSize.parse("1 GiB"), Long.MAX_VALUE, Duration.ZERO);

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
  * ends in order, while clients read and write a few keys over the network: no write is lost or done twice, and none waits for long.
  */
 @Tag(Suite.CLUSTER)
-@Tag(Suite.CI)
 final class LeaderLossTest {
     private static final int CLIENTS = 6;
     private static final int KEYS = 3;

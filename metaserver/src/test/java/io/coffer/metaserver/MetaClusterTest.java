@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Suite.CLUSTER)
 final class MetaClusterTest {
     @TempDir
     Path directory;

@@ -13,6 +13,7 @@ import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.consensus.CopyChoice;
@@ -33,6 +34,7 @@ import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +45,7 @@ import org.slf4j.LoggerFactory;
  * emptied directory. After a scrub, a store that calls itself healthy has every acknowledged object in each of its directories alone. The seed decides
  * the faults, but not the order of the threads.
  */
+@Tag(Suite.STORAGE)
 final class MetadataRotSim {
     private static final int SEEDS = 10;
     private static final int ROUNDS = 3;

@@ -6,15 +6,18 @@ import static org.awaitility.Awaitility.await;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
+import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.consensus.MemberStatus;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One of three metaservers comes back with an old copy of its directory, and so lacks entries that it has confirmed. */
+@Tag(Suite.CLUSTER)
 final class OldCopyOfMemberTest {
     private static final GroupId GROUP = new GroupId(1);
 

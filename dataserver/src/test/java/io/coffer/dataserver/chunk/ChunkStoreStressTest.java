@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.suite.Suite;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,10 +17,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Readers, writers, deleters and upkeep at once, on segments so small that everything is always on the move. */
+@Tag(Suite.STORAGE)
 final class ChunkStoreStressTest {
     private static final int WRITERS = 3;
     private static final int CHUNKS_PER_WRITER = 700;

@@ -16,6 +16,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.ManualTime;
 import io.coffer.dataserver.chunk.OwnChunks;
 import io.coffer.dataserver.disk.CheckCursor;
@@ -32,9 +33,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The cross-check of a node with two disks, against computed indexes. Each disk has 300 volumes with members on three other nodes. */
+@Tag(Suite.STORAGE)
 final class CrossCheckTest {
     private static final Duration PERIOD = Duration.ofHours(10);
     private static final int VOLUMES = 300;

@@ -13,6 +13,7 @@ import io.coffer.common.io.fault.Attempt;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultyFileSystem;
+import io.coffer.common.suite.Suite;
 import io.coffer.dataserver.chunk.OpenStore;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -28,9 +29,11 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What callers see when server, network or disk fail, and what is left of it. */
+@Tag(Suite.CLUSTER)
 final class RemoteFaultTest {
     private static final int DATA = 7;
     private static final int READ_DATA = 12;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs a data server through one {@link HangingLife} for each seed. */
 @Tag(Suite.STORAGE)
-@Tag(Suite.QUICK)
+@Tag(Suite.CI)
 final class HangingDiskSim {
     private static final int SEEDS = 40;
     private static final long[] ONCE_FAILED = {25};

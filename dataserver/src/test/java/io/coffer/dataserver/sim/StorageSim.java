@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the storage engine through one {@link StorageLife} and one {@link ReplicaLife} for each seed. */
 @Tag(Suite.STORAGE)
-@Tag(Suite.QUICK)
+@Tag(Suite.CI)
 final class StorageSim {
     private static final int SEEDS = 48;
     private static final String ENGINE = "io.coffer.dataserver";

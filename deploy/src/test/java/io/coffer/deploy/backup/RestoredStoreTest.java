@@ -4,16 +4,20 @@ import static io.coffer.deploy.backup.LocalStores.admin;
 import static io.coffer.deploy.backup.LocalStores.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.deploy.single.CofferServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Disks serve whatever metadata an operator ends with: those of a second restore, or those that he had put aside. */
+@Tag(Suite.UPGRADE)
+@Tag(Suite.CI)
 final class RestoredStoreTest {
     /** Too large for the metadata: a disk has it. */
     private static final byte[] OBJECT = new byte[200_000];

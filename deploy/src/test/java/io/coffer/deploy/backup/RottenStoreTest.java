@@ -16,6 +16,7 @@ import io.coffer.common.backup.BackupWriter;
 import io.coffer.common.backup.DirectoryTarget;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.suite.LiveFiles;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.single.AcceptedLosses;
 import io.coffer.deploy.single.CofferServer;
@@ -30,10 +31,13 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The visible effects of a flipped bit in the metadata of a store of one process, and in its backups. */
+@Tag(Suite.STORAGE)
+@Tag(Suite.CI)
 final class RottenStoreTest {
     /** Small enough for the metadata, where it is in a blob file. */
     private static final byte[] OBJECT = new byte[4000];

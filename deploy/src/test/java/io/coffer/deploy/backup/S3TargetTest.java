@@ -16,6 +16,7 @@ import io.coffer.common.backup.ClusterPoint;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
 import io.coffer.common.id.ClusterId;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.single.CofferServer;
@@ -35,10 +36,12 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Against a store of this project, which checks signatures and digests. */
+@Tag(Suite.UPGRADE)
 final class S3TargetTest extends BackupTargetContract {
     private static final String ACCESS_KEY = "AKIACOFFERTEST000000";
     private static final String SECRET_KEY = "a-secret-for-tests";

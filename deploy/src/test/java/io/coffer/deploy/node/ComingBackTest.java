@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.cli.admin.AdminClient;
 import io.coffer.deploy.config.StartException;
@@ -16,10 +17,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Processes that come back to their cluster after long, elsewhere, or not at all. */
+@Tag(Suite.CLUSTER)
 final class ComingBackTest {
     private static final byte[] BODY = new byte[100_000];
 

@@ -3,6 +3,7 @@ package io.coffer.deploy.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.deploy.config.ServerConfig;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -11,10 +12,12 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An end in order gives load balancers the time to notice. */
+@Tag(Suite.CLUSTER)
 class GatewayEndTest {
     private static final Duration DRAIN = Duration.ofSeconds(4);
     private static final byte[] NOTHING = {};

@@ -11,6 +11,7 @@ import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.JoinClient;
 import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.MetaServerIdentity;
@@ -21,9 +22,11 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Suite.CLUSTER)
 final class JoiningTest {
     @Test
     void aNodeJoinsThroughAMetaserverThatDoesNotLeadTheSystemGroup(@TempDir Path directory) throws Exception {

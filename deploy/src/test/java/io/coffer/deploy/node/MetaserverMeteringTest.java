@@ -3,15 +3,18 @@ package io.coffer.deploy.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.deploy.cli.admin.AdminClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A metaserver serves objects through its admin API and its console. */
+@Tag(Suite.CLUSTER)
 final class MetaserverMeteringTest {
     @Test
     void aDownloadFromAMetaserverIsRecorded(@TempDir Path directory) throws Exception {

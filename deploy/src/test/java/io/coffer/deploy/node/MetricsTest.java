@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.suite.GeneratedPage;
+import io.coffer.common.suite.Suite;
 import io.coffer.deploy.cli.admin.AdminClient;
 import io.coffer.deploy.config.AlarmsConfig;
 import io.coffer.deploy.mount.ShareMetrics;
@@ -19,10 +20,13 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the processes of a cluster export, the page that explains it, and the dashboard that shows it. */
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 class MetricsTest {
     private static final Pattern EXPORTED = Pattern.compile("^# TYPE (coffer_[a-z0-9_]+) ([a-z]+)$", Pattern.MULTILINE);
     private static final Pattern DOCUMENTED = Pattern.compile("^\\| `(coffer_[a-z0-9_]+)`.*", Pattern.MULTILINE);

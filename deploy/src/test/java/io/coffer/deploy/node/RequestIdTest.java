@@ -7,17 +7,20 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.trace.Work;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** One request's id in the log lines of everybody who had to do with it. */
+@Tag(Suite.CLUSTER)
 class RequestIdTest {
     /** What was logged, by whom, for which request. */
     private static final class Lines extends AppenderBase<ILoggingEvent> {

@@ -3,6 +3,7 @@ package io.coffer.deploy.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.node.TraceCollector.Received;
 import io.coffer.gateway.core.http.Header;
@@ -10,10 +11,12 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One trace from the client through every process. The three share this process' tracer, so who sent a span is told by its name. */
+@Tag(Suite.CLUSTER)
 class TraceTest {
     private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
     private static final String CLIENT = "00f067aa0ba902b7";

@@ -21,7 +21,6 @@ import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
 
 @ExtendWith(StoreExtension.class)
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 class GetBucketEncryptionIT {
     private static final String PLAIN_TEXT = "this must not be found on any disk";
 

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** What buckets are like whose creators don't say it: by the configuration, and by what is set for an account. */
 @ExtendWith(StoreExtension.class)
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 class NewBucketsIT {
     private static final String ACL = "x-amz-acl";
 

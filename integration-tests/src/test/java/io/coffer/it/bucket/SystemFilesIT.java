@@ -21,7 +21,6 @@ import software.amazon.awssdk.core.sync.RequestBody;
 /** The two files of Veeam's Smart Object Storage API, where they are switched on. */
 @ExtendWith(StoreExtension.class)
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 class SystemFilesIT {
     private static final String FOLDER = "/.system-d26a9498-cb7c-4a87-a44a-8ae204f5ba6c/";
     private static final String SYSTEM = FOLDER + "system.xml";

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** An operator learns who has deleted a file, and why a request was refused. */
 @ExtendWith(StoreExtension.class)
 @Tag(Suite.CONSOLE)
-@Tag(Suite.CI)
 final class AuditAndRequestsIT {
     @AutoClose
     static final Chromium CHROMIUM = new Chromium();

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A provider gives the console its own look. */
 @OwnStore
 @Tag(Suite.CONSOLE)
-@Tag(Suite.CI)
 final class BrandingIT {
     private static final String LOGO =
             "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 2 2'><circle cx='1' cy='1' r='1'/>%s</svg>";

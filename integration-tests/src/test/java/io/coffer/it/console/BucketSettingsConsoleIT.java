@@ -29,7 +29,6 @@ import software.amazon.awssdk.services.s3.S3Client;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before all tests
 @Tag(Suite.CONSOLE)
-@Tag(Suite.CI)
 class BucketSettingsConsoleIT {
     @AutoClose
     static final Chromium CHROMIUM = new Chromium();

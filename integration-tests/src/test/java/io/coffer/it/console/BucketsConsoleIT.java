@@ -24,7 +24,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** A person manages buckets and keys. */
 @ExtendWith(StoreExtension.class)
 @Tag(Suite.CONSOLE)
-@Tag(Suite.CI)
 class BucketsConsoleIT {
     @AutoClose
     static final Chromium CHROMIUM = new Chromium();

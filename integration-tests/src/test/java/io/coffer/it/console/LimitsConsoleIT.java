@@ -32,7 +32,6 @@ final class LimitsConsoleIT {
     }
 
     @Test
-    @Tag(Suite.CI)
     void anAccountLimitsItsBucketUntilAnOperatorTakesOver() {
         try (Store customer = store.newAccount();
                 Console owner = CHROMIUM.signedIn(customer);
@@ -77,7 +76,6 @@ final class LimitsConsoleIT {
     }
 
     @Test
-    @Tag(Suite.CI)
     void anOperatorLimitsATenantAndRemovesTheQuota() {
         String tenant = store.freshName();
         admin("POST", "tenants", "{'name':'%s'}", tenant);

@@ -24,7 +24,6 @@ import tools.jackson.databind.JsonNode;
 /** An operator looks after a single-node deployment with three disks, of which one dies. */
 @OwnStore
 @Tag(Suite.CONSOLE)
-@Tag(Suite.CI)
 class OperatorIT {
     private static final String PASSPHRASE = "a pässphrase";
 

@@ -30,7 +30,6 @@ import tools.jackson.databind.JsonNode;
 /** The operator's first page, at a store of three directories. */
 @OwnStore
 @Tag(Suite.CONSOLE)
-@Tag(Suite.CI)
 final class OverviewIT {
     @AutoClose
     static final Chromium CHROMIUM = new Chromium();

@@ -22,7 +22,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** Tenants, people, policies and profiles in the console. */
 @ExtendWith(StoreExtension.class)
 @Tag(Suite.CONSOLE)
-@Tag(Suite.CI)
 final class PeopleIT {
     private static final String MARKUP = "<img src=x onerror=\"throw 1\"><b>bold</b>";
     private static final String PASSWORD = "the password of the dean";

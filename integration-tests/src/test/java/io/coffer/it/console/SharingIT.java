@@ -17,7 +17,6 @@ import software.amazon.awssdk.core.sync.RequestBody;
 /** Sharing from a store that has no delivery host. */
 @ExtendWith(StoreExtension.class)
 @Tag(Suite.CONSOLE)
-@Tag(Suite.CI)
 final class SharingIT {
     private static final String NAME = "50% a+b #1.txt";
     private static final String PASSWORD = "open sesame";

@@ -92,7 +92,6 @@ final class UploadsIT {
     }
 
     @Test
-    @Tag(Suite.CI)
     void anUploadWaitsForANewSignIn() throws Exception {
         Path file = randomFile("report.bin", 17);
         try (Console console = open()) {
@@ -113,7 +112,6 @@ final class UploadsIT {
     }
 
     @Test
-    @Tag(Suite.CI)
     void aStalledRequestIsRepeated() throws Exception {
         Path file = randomFile("stalled.bin", 1);
         try (Console console = open()) {
@@ -136,7 +134,6 @@ final class UploadsIT {
     }
 
     @Test
-    @Tag(Suite.CI)
     void aProxysOwnPageDoesNotCountAsAnUpload() throws Exception {
         Path file = randomFile("diverted.bin", 1);
         try (Console console = open()) {
@@ -149,7 +146,6 @@ final class UploadsIT {
     }
 
     @Test
-    @Tag(Suite.CI)
     void afterAReloadOnlyMissingAndChangedPartsAreSent() throws Exception {
         store.s3().putBucketVersioning(put -> put.bucket(bucket).versioningConfiguration(to -> to.status("Enabled")));
         store.s3()
@@ -188,7 +184,6 @@ final class UploadsIT {
     }
 
     @Test
-    @Tag(Suite.CI)
     void aFolderKeepsItsNamesAndReplacesNothingUnasked() throws Exception {
         Path folder = directory.resolve("trip");
         Files.createDirectories(folder.resolve("sub"));

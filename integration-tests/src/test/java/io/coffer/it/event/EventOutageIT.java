@@ -27,7 +27,6 @@ import tools.jackson.databind.JsonNode;
 /** Events outlive a target that is down and a store that is killed, up to the bound of the change log. */
 @OwnStore
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 class EventOutageIT {
     @Test
     void aTargetThatIsDownDelaysNoOtherAndGetsItsEventsOrTheirNumber(@TempDir Path directory) throws Exception {

@@ -42,7 +42,6 @@ import tools.jackson.databind.JsonNode;
 /** The events of a store in which a day takes a second. */
 @OwnStore
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 class PutBucketNotificationConfigurationIT {
     private static final String KEY = "a b+c/ü=1";
     private static final String ENCODED = "a+b%2Bc/%C3%BC%3D1";

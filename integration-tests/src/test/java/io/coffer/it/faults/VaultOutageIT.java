@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** What clients see of a Vault that keeps the root key and is in trouble while a gateway starts. */
 @OwnStore
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 class VaultOutageIT {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final Pattern AVAILABLE = Pattern.compile("\ncoffer_s3_requests_available ([0-9.]+)");

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Breaks the processes of a cluster, and their disks, under load. The tests share the cluster, and each leaves it whole. */
 @OwnCluster
 @Tag(Suite.CLUSTER)
-@Tag(Suite.CI)
 class ClusterFaultsIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -103,6 +102,7 @@ class ClusterFaultsIT {
     }
 
     @Test
+    @Tag(Suite.CI)
     void processesMayBeKilledAlsoOneOfEachKindInARow() throws Exception {
         load("kill");
         history.awaitProgress();
@@ -166,6 +166,7 @@ class ClusterFaultsIT {
     }
 
     @Test
+    @Tag(Suite.CI)
     void disksMayFillUpFailAndTurnReadOnly() throws Exception {
         LoopFileSystem.assumePossible(LoopFileSystem.Kind.EXT4);
         load("disks");
@@ -237,6 +238,7 @@ class ClusterFaultsIT {
     }
 
     @Test
+    @Tag(Suite.CI)
     void metaserversMayLoseTheirMetadataOneAfterTheOther() throws Exception {
         load("lost-metadata");
         history.awaitProgress();

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Cuts the hosts of a cluster off, both ways and one way, makes their links lossy and slow, under load. */
 @Isolated("it measures how long clients wait")
 @Tag(Suite.CLUSTER)
-@Tag(Suite.CI)
 class NetworkFaultsIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -3,6 +3,7 @@ package io.coffer.it.identity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The files have the form that MinIO's release of January 2025 writes. In them, ' stands for " and ~ for a prefix that makes names unique. */
 @ExtendWith(StoreExtension.class)
+@Tag(Suite.FEATURES)
 class MinioImportIT {
     private static final String READ =
             "{'Version':'2012-10-17','Statement':[{'Effect':'Allow','Action':['s3:GetObject'],'Resource':['arn:aws:s3:::~photos/*']}]}";

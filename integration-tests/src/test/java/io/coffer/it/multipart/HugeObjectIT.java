@@ -23,7 +23,6 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 /** The most parts an object can have, and nearly the most bytes: by sharing, so that the disk holds them once. */
 @ExtendWith(StoreExtension.class)
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 class HugeObjectIT {
     private static final int PARTS = 10_000;
     private static final int PART = 512 << 20;

@@ -21,6 +21,7 @@ import static io.coffer.it.replication.ReplicationSetup.versions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;
@@ -29,6 +30,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -36,6 +38,7 @@ import software.amazon.awssdk.services.s3.model.ObjectLockMode;
 
 /** One bucket of the store adopts another one through a remote. {@link MovingInIT} does the same with other products. */
 @ExtendWith(StoreExtension.class)
+@Tag(Suite.FEATURES)
 class AdoptionIT {
     private static final int MIB = 1 << 20;
 

@@ -11,14 +11,17 @@ import static io.coffer.it.replication.ReplicationSetup.versioned;
 import static io.coffer.it.replication.ReplicationSetup.versions;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.CofferCommand;
 import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(StoreExtension.class)
+@Tag(Suite.FEATURES)
 class DescribeReplicasIT {
     @Test
     void aComparisonNamesALossAndAResyncRepairsIt(Store store) throws Exception {

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Programs that read logs as JSON can read every line that a server logs. */
 @OwnStore
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 class JsonLogsIT {
     @TempDir
     private Path temp;

@@ -44,7 +44,6 @@ import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 /** Data keys wrapped anew, in two groups of metadata by two gateways, while clients go on. */
 @OwnStore
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 class KeyRewrapIT {
     private static final int LARGE = 2 * SplitStore.EXTENT_LIMIT + 12_345;
     private static final int PART = 5 << 20;

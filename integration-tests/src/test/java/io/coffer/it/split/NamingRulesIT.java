@@ -30,7 +30,6 @@ import software.amazon.awssdk.services.s3.model.Bucket;
 /** The switches {@code naming.bucket} and {@code naming.key}. */
 @OwnStore
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 class NamingRulesIT extends NamesFixture {
     @Override
     Map<String, String> switches() {

@@ -34,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Transitions and restores in a store whose lifecycle day takes a second. Its remote tiers are buckets of the store itself. */
 @OwnStore
 @Tag(Suite.FEATURES)
-@Tag(Suite.CI)
 class RestoreObjectIT {
 
     private static final int LARGE = 200_000;

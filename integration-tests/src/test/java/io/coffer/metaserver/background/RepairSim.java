@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 @ExtendWith(InSimulatedTime.class)
 @Tag(Suite.STORAGE)
-@Tag(Suite.QUICK)
+@Tag(Suite.CI)
 final class RepairSim {
     /** Five for each policy. */
     private static final int SEEDS = 45;

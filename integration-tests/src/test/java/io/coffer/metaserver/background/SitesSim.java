@@ -28,7 +28,6 @@ import org.slf4j.LoggerFactory;
 /** The simulation of {@link RepairSim} in clusters with several sites, which are also cut off and destroyed. */
 @ExtendWith(InSimulatedTime.class)
 @Tag(Suite.STORAGE)
-@Tag(Suite.QUICK)
 final class SitesSim {
     private static final int SEEDS = 30;
     private static final long[] ONCE_FAILED = {1798495134838000014L, 19, 1798593107687000027L};

@@ -25,6 +25,7 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -33,6 +34,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -186,6 +188,8 @@ final class BucketPurgerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag(Suite.STORAGE)
+    @Tag(Suite.CI)
     void aCrashBetweenAnyTwoCallsIsRecovered(boolean upgraded) throws Exception {
         for (int failing = 0; failing < 48; failing++) {
             cluster.loseMetadata();

@@ -69,7 +69,6 @@ final class GrowthSim {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    @Tag(Suite.QUICK)
     void fortyNodesEndBalanced(int sites) {
         simulate(new Size(40, 40, sites, 20_000_000_000L, 50, 6, 4, 50_000));
     }

@@ -56,7 +56,6 @@ import org.junit.jupiter.api.Test;
  * have become quadratic in the number of groups.
  */
 @Tag(Suite.STORAGE)
-@Tag(Suite.CI)
 final class LargeMapTest {
     private static final int GROUPS = 14_000;
     private static final int SERVERS = 500;

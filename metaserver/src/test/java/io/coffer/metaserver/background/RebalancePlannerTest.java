@@ -19,17 +19,20 @@ import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.placement.RebalancePlan;
 import io.coffer.common.placement.RebalancePlanner;
 import io.coffer.common.placement.RebalancePreference;
+import io.coffer.common.suite.Suite;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Stores that fill as the planners place their volumes, get more disks, and are rebalanced a step at a time. */
+@Tag(Suite.STORAGE)
 final class RebalancePlannerTest {
     private static final long TIB = 1L << 40;
 

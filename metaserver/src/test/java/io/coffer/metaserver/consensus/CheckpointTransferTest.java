@@ -16,6 +16,7 @@ import ch.qos.logback.classic.Logger;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.suite.LiveFiles;
+import io.coffer.common.suite.Suite;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -35,11 +36,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** A group of one takes a second member in that needs a checkpoint. */
+@Tag(Suite.CLUSTER)
 final class CheckpointTransferTest {
     /** Enough for a transfer to take longer than several checkpoints. */
     private static final int TABLES = 200;

@@ -18,6 +18,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.suite.LiveFiles;
+import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.command.Outcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,11 +39,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Three peers in one process, over gRPC on the loopback. */
+@Tag(Suite.CLUSTER)
 final class PeersTest {
     /** Left to itself, Ratis has such leaders rest for ten seconds. */
     private static final Duration BEFORE_RATIS_WOULD_STAND_AGAIN = Duration.ofSeconds(8);

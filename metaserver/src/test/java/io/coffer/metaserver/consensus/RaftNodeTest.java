@@ -19,6 +19,7 @@ import io.coffer.common.io.NoSpaceException;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.suite.LiveFiles;
+import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.command.Outcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -34,11 +35,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag(Suite.CLUSTER)
+@Tag(Suite.CI)
 final class RaftNodeTest {
     @TempDir
     Path directory;

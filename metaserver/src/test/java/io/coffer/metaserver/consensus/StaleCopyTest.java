@@ -19,6 +19,7 @@ import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.io.fault.Attempt;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultyFileSystem;
+import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.command.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +34,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +42,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A copy that lacks something is never taken for one that has everything. */
+@Tag(Suite.CLUSTER)
+@Tag(Suite.CI)
 final class StaleCopyTest {
     @TempDir
     private Path temp;

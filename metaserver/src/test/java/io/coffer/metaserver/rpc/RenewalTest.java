@@ -10,6 +10,7 @@ import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.metadata.cluster.NodeCommand.RemoveNode;
 import io.coffer.common.rpc.CertificateRenewal;
 import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.ManualTime;
 import io.coffer.common.time.WallClock;
 import java.nio.file.Path;
@@ -19,10 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates that renew themselves, with a node whose clock is moved and a metaserver whose clock isn't. */
+@Tag(Suite.CLUSTER)
 final class RenewalTest {
     @TempDir
     Path directory;

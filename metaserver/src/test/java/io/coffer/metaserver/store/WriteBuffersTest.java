@@ -2,6 +2,7 @@ package io.coffer.metaserver.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.object.ObjectRows;
 import java.nio.ByteBuffer;
@@ -10,9 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Suite.STORAGE)
 class WriteBuffersTest {
     private static final int BODY_BYTES = 4096;
     private static final int FEW_DELETIONS = 10_000;

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag(Suite.UPGRADE)
-@Tag(Suite.QUICK)
+@Tag(Suite.CI)
 class MetadataCodecTest {
     private static final int ROUNDS = 200;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.sun.net.httpserver.HttpServer;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.trace.Span;
 import io.coffer.common.trace.TraceParent;
 import io.coffer.common.trace.Tracing;
@@ -16,10 +17,12 @@ import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag(Suite.FEATURES)
 class OtlpTracerTest {
     private static final TraceParent SAMPLED = new TraceParent(1, 2, 3, true);
     private static final TraceParent UNSAMPLED = new TraceParent(1, 2, 3, false);

@@ -8,6 +8,7 @@ import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.Session;
 import io.coffer.common.metadata.identity.User;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.auth.SessionTokens;
 import io.coffer.gateway.access.browser.BrowserSessions;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Signing in and out at the admin API, and the guards of a session's cookie. */
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 final class AdminSessionsTest extends TenantsFixture {
     private static final String ANN = "'account':'lab','user':'ann','password':'first-password'";
     private static final String LAB = "'account':'lab','password':'root-password'";

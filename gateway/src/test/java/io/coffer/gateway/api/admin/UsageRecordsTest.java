@@ -12,6 +12,7 @@ import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.usage.BucketSize;
 import io.coffer.common.metadata.usage.ListPartitionSizes;
 import io.coffer.common.metadata.usage.UsageCommand;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.access.meter.Meter;
 import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.api.s3.FakeExchange;
@@ -24,12 +25,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Usage as gateways record it and the admin API shows it. */
+@Tag(Suite.FEATURES)
 final class UsageRecordsTest extends UsageFixture {
     private List<String> column(String query, String member) {
         return all("usage/" + query, member);

@@ -30,7 +30,6 @@ import tools.jackson.databind.JsonNode;
 
 /** Years of traffic, moves, conversions, deletions, lost answers and killed gateways, compared with a plain list of events. */
 @Tag(Suite.FEATURES)
-@Tag(Suite.QUICK)
 final class UsageSeededTest extends UsageFixture {
     private static final List<String> ACCOUNTS = List.of("lab", "office", "shop");
     private static final List<String> LEVELS = List.of("tenant", "account", "bucket");

@@ -14,6 +14,7 @@ import io.coffer.common.metadata.identity.ManagedPolicy;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.metadata.identity.Session;
 import io.coffer.common.metadata.identity.User;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.access.auth.SessionTokens;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Sessions;
@@ -28,12 +29,15 @@ import io.coffer.metaserver.memory.Interceptor;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** The frame of the protocol, and its calls about users, groups and policies. */
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 final class MinioAdminTest {
     @AutoClose
     private final MinioFixture store = new MinioFixture();

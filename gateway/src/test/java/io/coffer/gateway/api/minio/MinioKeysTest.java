@@ -5,15 +5,19 @@ import static io.coffer.gateway.api.minio.MinioFixture.json;
 import static io.coffer.gateway.api.minio.MinioFixture.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.api.minio.MinioFixture.Client;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** The calls about service accounts, as {@code mc} and the Terraform provider make them. */
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 final class MinioKeysTest {
     private static final String ADD = "PUT add-service-account";
     private static final String UPDATE = "POST update-service-account?accessKey=app";

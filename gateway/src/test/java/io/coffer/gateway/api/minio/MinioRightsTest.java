@@ -10,6 +10,7 @@ import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.Group;
 import io.coffer.common.metadata.identity.ManagedPolicy;
 import io.coffer.common.metadata.identity.User;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.access.identity.AccessKeys;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Entities;
@@ -20,11 +21,14 @@ import io.coffer.gateway.core.sender.Identity;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every route, called about the user ann by every kind of caller. The actions are those of MinIO's documentation. */
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 final class MinioRightsTest {
     @AutoClose
     private final MinioFixture store = new MinioFixture(KnownVersions.DISK_FAULTS);

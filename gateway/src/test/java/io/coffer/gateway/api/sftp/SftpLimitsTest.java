@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.common.seal.Sealer;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.MemoryGateways;
 import io.coffer.gateway.access.identity.AccessKeys;
 import io.coffer.gateway.access.identity.AccountKeys;
@@ -46,6 +47,7 @@ import org.apache.sshd.core.CoreModuleProperties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.s3.DelegatingS3Client;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -54,6 +56,7 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** The memory that one SFTP client can take from a gateway, and the rights that it gets. */
+@Tag(Suite.FEATURES)
 class SftpLimitsTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 

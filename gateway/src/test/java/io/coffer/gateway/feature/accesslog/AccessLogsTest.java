@@ -15,6 +15,7 @@ import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.upload.UploadQuery;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.MemoryGateways;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.error.RequestException;
@@ -35,8 +36,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Suite.FEATURES)
 class AccessLogsTest {
     /** The expression that Amazon documents for reading access logs with Athena, without its allowance for further fields. */
     private static final Pattern ATHENA = Pattern.compile(

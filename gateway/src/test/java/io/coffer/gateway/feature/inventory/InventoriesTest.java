@@ -12,6 +12,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.SnapshotQuery;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.MemoryGateways;
 import io.coffer.gateway.MemoryGateways.Client;
 import io.coffer.gateway.api.s3.FakeExchange;
@@ -39,12 +40,14 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+@Tag(Suite.FEATURES)
 class InventoriesTest {
     private static final String ALL_FIELDS = Stream.of(InventoryConfiguration.Field.values())
             .map(field -> "<Field>" + field.label() + "</Field>")

@@ -64,7 +64,7 @@ import org.junit.jupiter.api.Test;
  * and a gateway may die before or after it. No write may take a holder above an acknowledged limit, and no room may be lost for good.
  */
 @Tag(Suite.FEATURES)
-@Tag(Suite.QUICK)
+@Tag(Suite.CI)
 final class QuotasSim {
     private static final int RUNS = 40;
     private static final int STEPS = 200;

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
  * two calls, and the clocks differ by up to an hour. With an even seed, groups split between and within the steps. The seed decides the steps and the faults, but not the order of a turn's transfers.
  */
 @Tag(Suite.FEATURES)
-@Tag(Suite.QUICK)
+@Tag(Suite.CI)
 final class ReplicationSim {
     private static final int RUNS = 60;
     private static final int STEPS = 120;

@@ -85,7 +85,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * limits, so that every way to end a page is taken.
  */
 @Tag(Suite.FEATURES)
-@Tag(Suite.QUICK)
 final class SearchSeededTest {
     private static final String BUCKET = "photos";
     private static final List<String> FOLDERS = List.of("", "a/", "a/b/", "m/", "é/");

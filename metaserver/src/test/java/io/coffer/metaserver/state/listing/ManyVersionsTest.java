@@ -16,6 +16,7 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.VersionsPage;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.machine.TestGroup;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * calls, with bounds that tell a seek from a scan, and nothing else, on a busy machine. {@code -Dversions=1000000} measures.
  */
 @NullMarked
+@Tag(Suite.STORAGE)
 class ManyVersionsTest {
     private static final int VERSIONS = Integer.getInteger("versions", 30_000);
     private static final int BATCH = 1000;

@@ -8,6 +8,7 @@ import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,9 +17,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Both sites change the same items at random, while calls are lost, senders restart and the clocks disagree. */
+@Tag(Suite.FEATURES)
 class PairSeededTest {
     private static final int STEPS = 150;
 

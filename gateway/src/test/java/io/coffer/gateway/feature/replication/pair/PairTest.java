@@ -28,6 +28,7 @@ import io.coffer.common.metadata.identity.Permissions;
 import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.SshKey;
 import io.coffer.common.metadata.identity.Tenant;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.feature.delivery.link.LinkBook;
 import io.coffer.gateway.feature.delivery.link.SigningKey;
@@ -40,8 +41,11 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 class PairTest {
     private static final AccountId ACME = PairSite.ACME;
 
