@@ -29,7 +29,7 @@ public final class Endpoints {
             int maxConnections,
             ExchangeHandler handler)
             throws IOException {
-        return register(context, "admin", open("admin", address, tls, maxConnections, handler));
+        return register(context, "admin", open("admin", address, tls, maxConnections, handler, context.time()));
     }
 
     /** Opens an endpoint with only metrics and health, for a process that has no role. The caller closes the stack. */
@@ -41,7 +41,8 @@ public final class Endpoints {
                 address,
                 Optional.empty(),
                 MAX_SCRAPERS,
-                new HealthService(Optional::empty, metrics::scrape)));
+                new HealthService(Optional::empty, metrics::scrape),
+                InstantSource.system()));
     }
 
     private static HttpServer open(
@@ -49,14 +50,15 @@ public final class Endpoints {
             HostPort address,
             Optional<? extends TlsSource> tls,
             int maxConnections,
-            ExchangeHandler handler)
+            ExchangeHandler handler,
+            InstantSource clock)
             throws IOException {
         return new HttpServer(
                 new HttpServer.Settings(
                         name, address.resolve(), tls, HttpLimits.DEFAULT.withMaxConnections(maxConnections)),
                 handler,
                 HttpErrorRenderer.PLAIN_TEXT,
-                InstantSource.system());
+                clock);
     }
 
     /** Has the process close the server and export its metrics. */

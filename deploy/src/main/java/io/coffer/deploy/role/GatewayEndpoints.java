@@ -19,7 +19,6 @@ import io.coffer.gateway.feature.health.KnownCertificate;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -205,7 +204,7 @@ public final class GatewayEndpoints {
                         parts.gateway()::isShortForDownloads),
                 config.forwarded().before(handler),
                 parts.gateway().protocolErrors(),
-                InstantSource.system(),
+                parts.context().time(),
                 parts.loops());
         return Endpoints.register(parts.context(), name, server);
     }

@@ -84,7 +84,7 @@ public final class GatewayRole {
         this.clusterKey = parts.clusterKey();
         this.buffers = BufferPool.ofTotalBytes(
                 BufferPool.DEFAULT_BUFFER_BYTES, settings.memory().bufferBytes());
-        InstantSource clock = context.clock() instanceof InstantSource source ? source : context.clock()::now;
+        InstantSource clock = context.time();
         AuditTrail audit = context.resources()
                 .add(AuditDestinations.start(settings.audit(), settings.outbound(), settings.name(), home, clock));
         context.metrics().observe(audit);

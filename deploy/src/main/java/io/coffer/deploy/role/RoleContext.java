@@ -7,6 +7,7 @@ import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.observe.Metrics;
 import java.security.SecureRandom;
+import java.time.InstantSource;
 
 /**
  * The services that a process gives to each of its roles.
@@ -37,5 +38,10 @@ public record RoleContext(
         Metrics metrics = resources.add(new Metrics());
         metrics.observe(scheduler);
         return new RoleContext(cluster, node, metadata, clock, random, scheduler, metrics, resources);
+    }
+
+    /** The clock as the JDK's type. In a cluster it is the cluster's time, by which signatures are checked. */
+    InstantSource time() {
+        return clock instanceof InstantSource source ? source : clock::now;
     }
 }
