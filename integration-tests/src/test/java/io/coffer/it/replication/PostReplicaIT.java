@@ -105,6 +105,27 @@ class PostReplicaIT {
     }
 
     @Test
+    void aReplicaThatOnlyItsBucketEncryptsIsNoDifferenceAtEitherSite(Store store) {
+        String plain = lockable(store);
+        String encrypted = lockable(store);
+        ok(store.request("PUT", "/" + encrypted + "?encryption")
+                .document("<ServerSideEncryptionConfiguration><Rule><ApplyServerSideEncryptionByDefault>"
+                        + "<SSEAlgorithm>aws:kms</SSEAlgorithm>"
+                        + "</ApplyServerSideEncryptionByDefault></Rule></ServerSideEncryptionConfiguration>")
+                .send());
+        String remote = remote(store, store);
+        replicate(store, plain, remote + "/" + encrypted);
+        replicate(store, encrypted, remote + "/" + plain);
+        put(store, plain, "report", "text");
+        awaitState(store, plain, "current");
+
+        assertThat(get(store, "/" + encrypted + "/report", Map.of()).header(SSE))
+                .isEqualTo("aws:kms");
+        assertThat(findings(store, plain)).isEmpty();
+        assertThat(findings(store, encrypted)).isEmpty();
+    }
+
+    @Test
     void anAttackOnTheSourceDeletesNothingAndWeakensNoLock(Store store) {
         String source = lockable(store);
         String vault = lockable(store);

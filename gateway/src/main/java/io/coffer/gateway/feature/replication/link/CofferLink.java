@@ -290,13 +290,20 @@ public record CofferLink(Site site, Bucket bucket, ReplicationDestination destin
                         .equals(withoutClass(ContentHeaders.ofReplica(theirs)))) {
             return "its metadata differ";
         }
-        if (ours.encryption() != null
-                && (theirs.encryption() == null
-                        || ours.encryption().method() != theirs.encryption().method())) {
+        if (!isEncryptionKept(here, there) || !isEncryptionKept(there, here)) {
             return "its encryption differs";
         }
         return Comparison.ofChanges(
                 ours, theirs.tags(), theirs.lock(), site.metadata().idClock().millis());
+    }
+
+    /** Only an encrypted original binds the other side, because the replica of an unencrypted one gets its bucket's default. */
+    private static boolean isEncryptionKept(ObjectVersion version, ObjectVersion other) {
+        Encryption wanted = version.attributes().encryption();
+        Encryption found = other.attributes().encryption();
+        return wanted == null
+                || version.provenance().isReplica()
+                || (found != null && found.method() == wanted.method());
     }
 
     private static Map<String, String> withoutClass(ObjectAttributes attributes) {
