@@ -19,6 +19,7 @@ import io.coffer.gateway.api.admin.route.NamedBuckets;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.core.cache.Recent;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.replication.adopt.Adoption;
 import io.coffer.gateway.feature.replication.adopt.AdoptionProgress;
@@ -197,6 +198,16 @@ public final class AdoptionRoutes {
             adoptions.start(bucket, source, !request.flag("oneWay"));
         } catch (IOException e) {
             throw AdminException.remoteFailed(source.remote(), e);
+        }
+        awaitOtherGateways();
+    }
+
+    /** Clients may switch as soon as the start has returned, and a gateway that has cached the bucket would serve it as an empty one. */
+    private static void awaitOtherGateways() {
+        try {
+            Thread.sleep(Recent.MAX_AGE_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
