@@ -97,7 +97,7 @@ public final class ClusterProcesses implements AutoCloseable {
     }
 
     /** The first of some ports in a row that are free, and that the system gives to no connection. */
-    static int freeRow(int count) throws IOException {
+    public static int freeRow(int count) throws IOException {
         Random random = new Random();
         for (int tries = 0; tries < 1000; tries++) {
             int first = random.nextInt(12_000, 32_768 - count);

@@ -35,7 +35,7 @@ public final class CofferCommand {
     }
 
     /** A process of it that isn't started yet; those that it starts have its environment. */
-    static ProcessBuilder process(List<String> command) {
+    public static ProcessBuilder process(List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(ROOT_KEY);
         builder.environment().put(JAVA_OPTS, SHORT_LIVED);
@@ -48,7 +48,8 @@ public final class CofferCommand {
     }
 
     /** The same with variables in its environment. */
-    static String run(Map<String, String> environment, String... arguments) throws IOException, InterruptedException {
+    public static String run(Map<String, String> environment, String... arguments)
+            throws IOException, InterruptedException {
         Ended ended = end(environment, arguments);
         if (ended.code() != 0) {
             throw new IOException(

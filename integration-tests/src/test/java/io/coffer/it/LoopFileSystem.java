@@ -128,10 +128,16 @@ public final class LoopFileSystem implements AutoCloseable {
 
     /** Takes all the room there is, as somebody else's files would; deleting the file gives it back. */
     public Path fill() throws IOException {
-        Path file = root.resolve("other");
+        Path file = leave(1 << 20);
         // Behind what the system keeps for root, and the file system for itself.
-        run(List.of("fallocate", "--length", Long.toString(freeBytes() - (1 << 20)), file.toString()));
         grow(file);
+        return file;
+    }
+
+    /** Takes all but some bytes of the room; deleting the file gives it back. */
+    public Path leave(long bytes) throws IOException {
+        Path file = root.resolve("other");
+        run(List.of("fallocate", "--length", Long.toString(freeBytes() - bytes), file.toString()));
         return file;
     }
 

@@ -5,10 +5,18 @@ import java.time.Instant;
 /** The time of day, which may jump: for what people and other machines see, never for measuring how long something took. */
 @FunctionalInterface
 public interface WallClock {
-    /** This host's; {@code -Dcoffer.clock-error-millis=} makes it wrong, for tests of a cluster with such a host. */
-    WallClock SYSTEM = wrongBy(Long.getLong("coffer.clock-error-millis", 0L));
+    /**
+     * This host's clock. Tests make it wrong by a fixed time with {@code -Dcoffer.clock-error-millis=}, or by a changing one with
+     * {@code -Dcoffer.clock-error-file=}.
+     */
+    WallClock SYSTEM = ofHost();
 
-    private static WallClock wrongBy(long errorMillis) {
+    private static WallClock ofHost() {
+        String file = System.getProperty("coffer.clock-error-file");
+        if (file != null) {
+            return new ShiftedClock(file);
+        }
+        long errorMillis = Long.getLong("coffer.clock-error-millis", 0L);
         return errorMillis == 0 ? System::currentTimeMillis : () -> System.currentTimeMillis() + errorMillis;
     }
 

@@ -52,12 +52,16 @@ public final class Webhook implements AutoCloseable {
         status = newStatus;
     }
 
+    public void forget() {
+        received.clear();
+    }
+
     List<Received> received() {
         return List.copyOf(received);
     }
 
     /** The records in the order of their first arrival. */
-    List<JsonNode> records() {
+    public List<JsonNode> records() {
         return received.stream()
                 .flatMap(message -> message.json().path("Records").valueStream())
                 .distinct()

@@ -212,7 +212,7 @@ public final class RawRequest {
                 .collect(Collectors.joining("&"));
     }
 
-    static byte[] digest(String algorithm, byte[] bytes) {
+    public static byte[] digest(String algorithm, byte[] bytes) {
         try {
             return MessageDigest.getInstance(algorithm).digest(bytes);
         } catch (GeneralSecurityException e) {

@@ -1,0 +1,376 @@
+package io.coffer.it.model;
+
+import static io.coffer.it.model.Bucket.Trait.VERSIONED;
+import static io.coffer.it.model.Bucket.Trait.WATCHED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.it.store.RawResponse;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** The checks of the promises that hold after every round, when the clients rest and the faults have ended. */
+final class Checks {
+    private final Scene scene;
+    private final Site store;
+
+    /** The quota and the use of each bucket at the last check. */
+    private final Map<Bucket, JsonNode> quotas = new HashMap<>();
+
+    /** A new capability adds its check here. The later ones rely on the first, which compares the listings with the model. */
+    private final List<Consumer<Observation>> all = List.of(
+            this::versions, this::replicas, this::events, this::search, this::usage, this::quotas, this::verification);
+
+    Checks(Scene scene) {
+        this.scene = scene;
+        this.store = scene.store;
+    }
+
+    void afterRound() {
+        for (Host host : scene.hosts()) {
+            assertThat(host.isRunning()).as("%s is running", host.name).isTrue();
+        }
+        scene.model.buckets.forEach(bucket -> Stored.abortUploads(bucket.site, bucket.name));
+        awaitReplication();
+        Observation observed = Observation.of(scene.model.buckets, false);
+        scene.journal.note("check: read "
+                + observed.buckets().keySet().stream().flatMap(observed::in).count() + " versions");
+        decideDoubts(observed);
+        for (Consumer<Observation> check : all) {
+            check.accept(observed);
+            scene.journal.requireNoFailure();
+        }
+        store.hosts.forEach(host -> scene.journal.noteWork(
+                host.root.admin("GET", "/metrics").anonymous().send().text()));
+        scene.journal.note("check: done");
+    }
+
+    void awaitReplication() {
+        for (Bucket bucket : scene.model.buckets) {
+            if (bucket.twin != null) {
+                Waits.untilNone(Promise.REPLICAS.words, () -> {
+                    JsonNode status =
+                            bucket.site.list(bucket.route("replication")).getFirst();
+                    return status.path("state").asString().equals("current") ? "" : status.toString();
+                });
+            }
+        }
+    }
+
+    /** A request without an answer has had one of its possible effects. If none fits, the comparison with the state before it fails. */
+    private void decideDoubts(Observation observed) {
+        for (Key key : observed.keys()) {
+            Change change = key.pending;
+            if (change != null) {
+                // Each site has its own chance to fit, so that a fault of replication is reported for the key that it
+                // has spoiled.
+                List<Map<Key, List<Version>>> fitting = fitting(change, observed, _ -> true);
+                fitting = fitting.isEmpty()
+                        ? fitting(
+                                change,
+                                observed,
+                                one -> one.bucket
+                                        == change.keys().stream().toList().getLast().bucket)
+                        : fitting;
+                scene.model.decide(
+                        change,
+                        fitting.isEmpty() ? change.stages().getFirst() : fitting.getFirst(),
+                        fitting.size() < 2);
+            }
+            key.isReplicating = false;
+        }
+    }
+
+    private static List<Map<Key, List<Version>>> fitting(Change change, Observation observed, Predicate<Key> counts) {
+        return change.stages().stream()
+                .filter(stage -> stage.entrySet().stream()
+                        .allMatch(entry -> !counts.test(entry.getKey())
+                                || Seen.match(observed.of(entry.getKey()), entry.getValue())))
+                .toList();
+    }
+
+    /** Clients see the same objects after a step of an adoption as before it. */
+    void afterMove(Bucket bucket) {
+        versions(Observation.of(List.of(bucket), false));
+        scene.journal.requireNoFailure();
+    }
+
+    private void versions(Observation observed) {
+        observed.buckets()
+                .forEach((bucket, keys) -> keys.keySet().stream()
+                        .filter(name -> bucket.keys.stream().noneMatch(key -> key.name.equals(name)))
+                        .forEach(name -> scene.report(Finding.of(
+                                Promise.DELETIONS, bucket + " lists " + name + ", which no client has written"))));
+        for (Key key : observed.keys()) {
+            List<Seen> seen = observed.of(key);
+            if (Seen.match(seen, key.versions) && seen.stream().allMatch(Seen::isReadable)) {
+                for (int i = 0; i < seen.size() && key.bucket.is(VERSIONED); i++) {
+                    scene.model.learn(key, i, seen.get(i)::complete);
+                }
+            } else {
+                reportDifferences(key, seen);
+            }
+        }
+    }
+
+    private void reportDifferences(Key key, List<Seen> seen) {
+        String both = "; the model has " + key.versions + ", and the site " + seen;
+        List<Seen> left = new ArrayList<>(seen);
+        List<Finding> findings = new ArrayList<>();
+        for (Version version : key.versions) {
+            Seen found = left.stream()
+                    .filter(one -> one.isListingOf(version))
+                    .findFirst()
+                    .orElse(null);
+            left.remove(found);
+            if (found == null || !found.isReadable() || !found.matches(version)) {
+                findings.add(new Finding(
+                        Promise.BYTES,
+                        key,
+                        version,
+                        found,
+                        "#" + version.serial() + (found == null ? " is missing" : " differs") + both));
+            }
+        }
+        left.forEach(extra -> findings.add(
+                new Finding(Promise.DELETIONS, key, null, extra, extra.listed().id() + " should not exist" + both)));
+        if (findings.isEmpty()) {
+            findings.add(Finding.of(Promise.BYTES, key, "the versions are out of order" + both));
+        }
+        findings.forEach(scene::report);
+    }
+
+    /** The comparison of the product may name only the versions that a client has deleted at one site. */
+    private void replicas(Observation observed) {
+        for (Bucket bucket : scene.model.buckets) {
+            Bucket twin = bucket.twin;
+            if (twin == null) {
+                continue;
+            }
+            Set<String> shared =
+                    observed.in(bucket).map(seen -> seen.listed().id()).collect(Collectors.toSet());
+            shared.retainAll(observed.in(twin).map(seen -> seen.listed().id()).collect(Collectors.toSet()));
+            for (JsonNode page : bucket.site.pages(bucket.route("replication/verify"), Map.of())) {
+                page.path("findings")
+                        .valueStream()
+                        .filter(finding ->
+                                shared.contains(finding.path("versionId").asString()))
+                        .forEach(finding -> scene.report(Finding.of(Promise.REPLICAS, bucket + " has " + finding)));
+            }
+        }
+    }
+
+    private void events(Observation observed) {
+        awaitEvents();
+        Map<String, Map<String, String>> received = new HashMap<>();
+        for (JsonNode record : scene.webhook.records()) {
+            String path = "/" + record.at("/s3/bucket/name").asString() + "/"
+                    + URLDecoder.decode(record.at("/s3/object/key").asString(), StandardCharsets.UTF_8);
+            received.computeIfAbsent(path, _ -> new LinkedHashMap<>())
+                    .putIfAbsent(record.at("/s3/object/sequencer").asString(), kind(record));
+        }
+        for (Key key : observed.keys()) {
+            if (key.bucket.is(WATCHED)) {
+                String expected = key.events.stream()
+                        .map(event -> event.endsWith("?") ? "(" + event.replace("?", "") + ",)?" : event + ",")
+                        .collect(Collectors.joining());
+                String got = received.getOrDefault(key.path(), Map.of()).values().stream()
+                        .map(event -> event + ",")
+                        .collect(Collectors.joining());
+                if (!got.matches(expected)) {
+                    scene.report(
+                            Finding.of(Promise.EVENTS, key, "the webhook has got " + got + " instead of " + expected));
+                }
+            }
+        }
+    }
+
+    void awaitEvents() {
+        for (Bucket bucket : watched()) {
+            Waits.untilNone(
+                    Promise.EVENTS.words,
+                    () -> store.list(bucket.route("events")).stream()
+                            .filter(target -> target.path("waiting").asLong(-1) != 0)
+                            .map(JsonNode::toString)
+                            .collect(Collectors.joining()));
+        }
+    }
+
+    private static String kind(JsonNode record) {
+        String name = record.path("eventName").asString();
+        if (name.contains("ObjectCreated")) {
+            return "created " + record.at("/s3/object/size").asLong();
+        }
+        return name.contains("ObjectTagging") ? "tagged" : name.contains("DeleteMarkerCreated") ? "marker" : "removed";
+    }
+
+    private void search(Observation observed) {
+        for (Bucket bucket : watched()) {
+            Waits.until(
+                    "the search index is ready",
+                    () -> store.get(bucket.route("search-index"))
+                            .path("state")
+                            .asString()
+                            .equals("ready"));
+            for (String tag : Client.TAGS.subList(1, Client.TAGS.size())) {
+                List<String> expected = observed.byKey(bucket).entrySet().stream()
+                        .filter(key -> key.getValue().getFirst().tag().equals(tag))
+                        .map(Map.Entry::getKey)
+                        .toList();
+                RawResponse found = store.s3(
+                        "GET", "/" + bucket.name + "?coffer-search&tag=" + Stored.encoded(Version.TAG + "=" + tag), "");
+                if (!found.elements("Key").equals(expected)) {
+                    scene.report(Finding.of(
+                            Promise.SEARCH,
+                            "%s has %s with the tag %s, but a search finds %s"
+                                    .formatted(bucket, expected, tag, found.elements("Key"))));
+                }
+            }
+        }
+    }
+
+    /** The counters are too high for a while after a split. */
+    private void usage(Observation observed) {
+        for (Bucket bucket : counted()) {
+            long markers =
+                    observed.in(bucket).filter(seen -> seen.listed().isMarker()).count();
+            List<Long> expected =
+                    List.of(observed.bytesIn(bucket), observed.in(bucket).count() - markers, markers, 0L);
+            Waits.untilNone(Promise.USAGE.words, () -> {
+                JsonNode usage = store.list("usage?prefix=" + bucket.name).getFirst();
+                List<Long> counted = Stream.of("bytes", "versions", "deleteMarkers", "uploads")
+                        .map(field -> usage.path(field).asLong())
+                        .toList();
+                return counted.equals(expected) ? "" : usage + " instead of " + expected;
+            });
+        }
+    }
+
+    /** The records are sampled every ten seconds, so they are checked only after the last round. */
+    void usageRecords() {
+        for (Bucket bucket : counted()) {
+            long bytes = Stored.list(store, bucket.name).stream()
+                    .mapToLong(Stored::size)
+                    .sum();
+            Waits.untilNone(Promise.USAGE.words, () -> {
+                List<JsonNode> rows = store.list("usage/report?by=bucket&from=1h&bucket=" + bucket.name);
+                return rows.stream()
+                                        .mapToLong(
+                                                row -> row.path("storedBytes").asLong())
+                                        .sum()
+                                == bytes
+                        ? ""
+                        : rows + " instead of " + bytes + " bytes";
+            });
+        }
+    }
+
+    private void quotas(Observation observed) {
+        for (Bucket bucket : watched()) {
+            JsonNode quota = store.get(bucket.route("quota"));
+            JsonNode before = quotas.put(bucket, quota);
+            long used = observed.bytesIn(bucket);
+            if (quota.has("bytes") && quota.path("usedBytes").asLong() != used) {
+                scene.report(Finding.of(Promise.QUOTAS, bucket + " has " + used + " bytes, and the quota " + quota));
+            }
+            // A limit may be set below the use, so it binds only if it has been the same for a whole round.
+            if (quota.has("bytes")
+                    && before != null
+                    && before.path("bytes").equals(quota.path("bytes"))
+                    && used
+                            > Math.max(
+                                    quota.path("bytes").asLong(),
+                                    before.path("usedBytes").asLong())) {
+                scene.report(Finding.of(Promise.QUOTAS, bucket + " has grown from " + before + " to " + quota));
+            }
+        }
+        Waits.untilNone(Promise.QUOTAS.words, () -> {
+            JsonNode quota = store.get("accounts/root/quota");
+            long used = store.list("usage").stream()
+                    .mapToLong(bucket -> bucket.path("bytes").asLong())
+                    .sum();
+            return !quota.has("bytes") || quota.path("usedBytes").asLong() == used
+                    ? ""
+                    : quota + " instead of " + used + " bytes";
+        });
+    }
+
+    void verification(Observation observed) {
+        Map<String, JsonNode> reported = new HashMap<>();
+        for (JsonNode page : store.pages("verify", Map.of())) {
+            for (JsonNode object : page.path("objects")) {
+                if (!object.path("verdict").asString().equals("DEGRADED")) {
+                    reported.put(
+                            String.join(
+                                    "/",
+                                    object.path("bucket").asString(),
+                                    object.path("key").asString(),
+                                    object.path("versionId").asString("").replaceFirst("^$", "null")),
+                            object);
+                }
+            }
+        }
+        for (Bucket bucket : observed.buckets().keySet()) {
+            observed.in(bucket).filter(_ -> bucket.site == store).forEach(seen -> {
+                JsonNode verdict = reported.get(String.join(
+                        "/", bucket.name, seen.listed().key(), seen.listed().id()));
+                if (seen.isReadable() != (verdict == null)) {
+                    scene.report(new Finding(
+                            Promise.VERIFY,
+                            null,
+                            null,
+                            seen,
+                            "%s/%s is %s, and its verdict is %s"
+                                    .formatted(
+                                            bucket, seen.listed().key(), seen, Objects.toString(verdict, "not LOST"))));
+                }
+            });
+        }
+    }
+
+    /** Waits until moves, conversions, drains, rewraps and repair have ended. */
+    void backgroundWork() {
+        Waits.untilNone(
+                Promise.JOBS.words,
+                () -> Stream.of(
+                                Stream.of(store.get("tier-backlog"))
+                                        .filter(backlog ->
+                                                backlog.path("queuedKeys").asLong() > 0),
+                                unfinished("protection/conversions", "DONE"),
+                                unfinished("kms/rewraps", "done"),
+                                unfinished("drains", "EMPTY"),
+                                Stream.of(store.get("status"))
+                                        .filter(status -> !status.path("redundancy")
+                                                .asString()
+                                                .equals("WHOLE")))
+                        .flatMap(obstacles -> obstacles.map(JsonNode::toString))
+                        .collect(Collectors.joining()));
+        scene.journal.note("check: the background work is done");
+    }
+
+    private Stream<JsonNode> unfinished(String route, String lastState) {
+        return store.list(route).stream()
+                .filter(item -> !item.path("state").asString().equals(lastState));
+    }
+
+    private List<Bucket> watched() {
+        return scene.model.buckets.stream().filter(bucket -> bucket.is(WATCHED)).toList();
+    }
+
+    private List<Bucket> counted() {
+        return scene.model.bucketsAt(store).stream()
+                .filter(bucket -> !scene.moves.isAdopting(bucket))
+                .toList();
+    }
+}

@@ -1,0 +1,18 @@
+package io.coffer.it.model;
+
+import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
+import io.coffer.it.OwnCluster;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The model test on a cluster of four processes. */
+@OwnCluster
+@Tag(Suite.MODEL)
+@Tag(Suite.CI)
+class ClusterModelIT {
+    @Test
+    void everyPromiseHolds() {
+        Seeds.simulate("ClusterModelIT", 5, seed -> ModelRun.run(Deployment.CLUSTER, Suite.isThorough() ? 8 : 3, seed));
+    }
+}

@@ -1,0 +1,153 @@
+package io.coffer.it.model;
+
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.it.ClusterProcesses;
+import io.coffer.it.CofferCommand;
+import io.coffer.it.LoopFileSystem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The two forms of the store under test. Both have four disks. */
+enum Deployment {
+    SINGLE(271) {
+        @Override
+        void start(Site site, Path directory, Map<String, String> environment) throws IOException {
+            launchServer(
+                            site,
+                            directory,
+                            DISKS,
+                            with(
+                                    with(environment, "COFFER_STORAGE_PROTECTION", PROTECTION),
+                                    "COFFER_STORAGE_PACK_AFTER",
+                                    PACK_AFTER))
+                    .awaitReady();
+        }
+
+        @Override
+        String restore(Site site, List<String> source) throws IOException, InterruptedException {
+            Host host = site.hosts.getFirst();
+            host.kill();
+            List<String> words = new ArrayList<>(source);
+            for (LoopFileSystem disk : host.disks) {
+                RealFileSystem.at(disk.root()).deleteRecursively("store/meta");
+                words.add(disk.root().resolve("store").toString());
+            }
+            String report = CofferCommand.run(host.environment, words.toArray(String[]::new));
+            host.start();
+            return report;
+        }
+    },
+
+    /** Four processes of {@code coffer node}, each with its metadata and its chunks on one disk. */
+    CLUSTER(47) {
+        @Override
+        void start(Site site, Path directory, Map<String, String> common) throws IOException, InterruptedException {
+            Map<String, String> environment = with(common, "COFFER_PACK_AFTER", PACK_AFTER);
+            int port = ClusterProcesses.freeRow(2 * DISKS);
+            for (int i = 0; i < DISKS; i++) {
+                Host host = new Host(directory.resolve("node-" + (i + 1)), port + 2 * i, environment);
+                site.hosts.add(host);
+                Path disk = host.addDisk();
+                for (String name : List.of("data", "disk-1")) {
+                    Files.createSymbolicLink(host.directory.resolve(name), Files.createDirectory(disk.resolve(name)));
+                }
+                host.runs(List.of("node", "--config", config(host)));
+            }
+            try {
+                CofferCommand.run(
+                        environment,
+                        "cluster",
+                        "start",
+                        "--dir=" + directory,
+                        "--s3-port=" + port,
+                        "--nodes=" + DISKS,
+                        "--protection=" + PROTECTION);
+            } finally {
+                for (Host host : site.hosts) {
+                    host.takeOver();
+                }
+            }
+            site.hosts.forEach(Host::awaitReady);
+        }
+
+        /** The first node gets the metadata, and the others go on without their metaservers. */
+        @Override
+        String restore(Site site, List<String> source) throws IOException, InterruptedException {
+            site.hosts.forEach(Host::kill);
+            Host first = site.hosts.getFirst();
+            for (Host host : site.hosts) {
+                RealFileSystem.at(host.disks.getFirst().root()).deleteRecursively("data/metaserver");
+                host.environment.put(ROLES, "dataserver");
+                host.launch();
+            }
+            first.environment.remove(ROLES);
+            List<String> words = new ArrayList<>(source);
+            words.addAll(List.of("--node", "--config", config(first)));
+            String report = CofferCommand.run(first.environment, words.toArray(String[]::new));
+            for (Host host : site.hosts) {
+                host.environment.replace(ROLES, "gateway,dataserver");
+                host.kill();
+                host.launch();
+            }
+            site.hosts.forEach(Host::awaitReady);
+            return report;
+        }
+
+        private static String config(Host host) {
+            return host.directory.resolve("config.yaml").toString();
+        }
+    };
+
+    static final int DISKS = 4;
+    private static final String PROTECTION = "replica-3";
+
+    /** It also sets the pause between the sweeps of the job, which follows the monotonic clock. */
+    private static final String PACK_AFTER = "10s";
+
+    private static final String ROLES = "COFFER_ROLES";
+
+    /** It is added to every seed, so that the short runs of the two forms differ, and meet the known failures. */
+    final long firstSeed;
+
+    Deployment(long firstSeed) {
+        this.firstSeed = firstSeed;
+    }
+
+    /** Makes the hosts of an empty site, and returns when they are ready. */
+    abstract void start(Site site, Path directory, Map<String, String> environment)
+            throws IOException, InterruptedException;
+
+    /**
+     * Destroys all metadata, restores them and starts the site again.
+     *
+     * @param source the command {@code restore} with the words that name the backup
+     * @return the output of that command
+     */
+    abstract String restore(Site site, List<String> source) throws IOException, InterruptedException;
+
+    /** Gives a site one host with {@code coffer server}, without waiting for it. */
+    static Host launchServer(Site site, Path directory, int disks, Map<String, String> environment) throws IOException {
+        int port = ClusterProcesses.freeRow(2);
+        Host host = new Host(directory, port, environment);
+        site.hosts.add(host);
+        List<String> words =
+                new ArrayList<>(List.of("server", "--s3=127.0.0.1:" + port, "--admin=127.0.0.1:" + (port + 1)));
+        for (int i = 0; i < disks; i++) {
+            words.add(host.addDisk().resolve("store").toString());
+        }
+        host.runs(words);
+        host.launch();
+        return host;
+    }
+
+    private static Map<String, String> with(Map<String, String> environment, String variable, String value) {
+        Map<String, String> all = new HashMap<>(environment);
+        all.put(variable, value);
+        return all;
+    }
+}

@@ -1,0 +1,121 @@
+package io.coffer.it.model;
+
+import io.coffer.it.LoopFileSystem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+
+/** The faults of processes and disks, at the store and at its remote. One happens at a time, and each ends without a loss. */
+final class Faults {
+    private final Scene scene;
+    private final Deck<Fault> deck;
+    private Random random = new Random(0);
+    private @Nullable Path ballast;
+
+    private record Fault(String name, Injection injection) {}
+
+    private interface Injection {
+        void into(Host host) throws Exception;
+    }
+
+    Faults(Scene scene, long seed) {
+        this.scene = scene;
+        this.deck = new Deck<>(
+                List.of(
+                        new Fault("kill", this::kill),
+                        new Fault("full disk", this::fill),
+                        new Fault("shortage of space", this::shorten),
+                        new Fault("hanging disk", this::hang),
+                        new Fault("vanished disk", this::unplug)),
+                seed);
+    }
+
+    /** Causes a fault, and returns when it has ended. */
+    void cause(long seed) throws Exception {
+        random = new Random(seed);
+        Fault fault = deck.next();
+        Host host = Choice.any(random, (random.nextInt(4) == 0 ? scene.remote : scene.store).hosts);
+        moveBallast();
+        Waits.pause(random.nextInt(3000));
+        scene.journal.note("fault: " + fault.name + " at " + host.name);
+        fault.injection.into(host);
+        scene.journal.note("fault: ended");
+        scene.journal.count(fault.name, true);
+    }
+
+    /** Another program keeps a tenth of one disk, which gives rebalancing its work. */
+    private void moveBallast() throws IOException {
+        if (ballast != null) {
+            Files.delete(ballast);
+        }
+        LoopFileSystem disk = anyDisk(Choice.any(random, scene.store.hosts));
+        ballast = Files.move(disk.leave(disk.freeBytes() / 10 * 9), disk.root().resolve("ballast"));
+    }
+
+    private void kill(Host host) throws IOException {
+        host.kill();
+        last(scene.store.isCluster() ? 6 : 1);
+        host.start();
+    }
+
+    /** Another program takes the last block of one disk. */
+    private void fill(Host host) throws IOException {
+        Path file = anyDisk(host).fill();
+        try {
+            last(8);
+        } finally {
+            Files.delete(file);
+        }
+    }
+
+    /** Another program leaves 8 % of every disk of a site. */
+    private void shorten(Host host) throws IOException {
+        List<Path> files = new ArrayList<>();
+        try {
+            for (Host each : scene.store.hosts.contains(host) ? scene.store.hosts : List.of(host)) {
+                for (LoopFileSystem disk : each.disks) {
+                    files.add(disk.leave(Files.getFileStore(disk.root()).getTotalSpace() / 100 * 8));
+                }
+            }
+            last(12);
+        } finally {
+            for (Path file : files) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    /** A disk that hangs for more than 30 seconds counts as failed. */
+    private void hang(Host host) throws Exception {
+        try (AutoCloseable frozen = anyDisk(host).freeze()) {
+            last(Choice.any(random, List.of(6, 12, 36)));
+        }
+    }
+
+    /** The disk loses everything that was not synced. It returns with a restart of its host. */
+    private void unplug(Host host) throws IOException {
+        LoopFileSystem disk = anyDisk(host);
+        disk.cut();
+        last(6);
+        host.kill();
+        disk.unmount();
+        disk.mount();
+        host.start();
+    }
+
+    private LoopFileSystem anyDisk(Host host) {
+        return Choice.any(random, host.disks);
+    }
+
+    /** A fault also lasts beyond the 15 minutes for which deleted data are kept. */
+    private void last(int seconds) {
+        Waits.pause(seconds * 500L);
+        scene.advanceClock(Duration.ofMinutes(20));
+        Waits.pause(seconds * 500L);
+    }
+}

@@ -1,0 +1,145 @@
+package io.coffer.it.model;
+
+import io.coffer.deploy.cli.cluster.Liveness;
+import io.coffer.it.CofferCommand;
+import io.coffer.it.LoopFileSystem;
+import io.coffer.it.StoreProcess;
+import io.coffer.it.store.Store;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** One process of Coffer with its disks. It keeps its ports and its log through restarts. */
+final class Host implements AutoCloseable {
+    private static final int DISK_MEBIBYTES = 2048;
+    private static final Pattern SWIFT = Pattern.compile("Swift on (\\S+)");
+    private static final Pattern SFTP = Pattern.compile("sftp://127\\.0\\.0\\.1:(\\d+)");
+
+    final String name;
+    final Path directory;
+    final List<LoopFileSystem> disks = new ArrayList<>();
+    final Map<String, String> environment;
+    final Store root;
+    final AtomicInteger starts = new AtomicInteger();
+    private List<String> arguments = List.of();
+    private volatile @Nullable ProcessHandle process;
+    private volatile boolean isReady;
+    private volatile String startLog = "";
+    private long logStart;
+
+    /** @param port that of S3; the admin API has the next one */
+    Host(Path directory, int port, Map<String, String> environment) {
+        this.name = directory.getFileName().toString();
+        this.directory = directory;
+        this.environment = new HashMap<>(environment);
+        this.root = new Store(
+                URI.create("http://127.0.0.1:" + port),
+                URI.create("http://127.0.0.1:" + (port + 1)),
+                StoreProcess.ACCESS_KEY,
+                StoreProcess.SECRET_KEY);
+    }
+
+    /** Mounts a file system, and returns its root. */
+    Path addDisk() throws IOException {
+        Path place = Files.createDirectories(directory.resolve("medium-" + (disks.size() + 1)));
+        disks.add(LoopFileSystem.make(LoopFileSystem.Kind.EXT4, place, DISK_MEBIBYTES));
+        return disks.getLast().root();
+    }
+
+    /** Sets the words after {@code ./coffer}. */
+    void runs(List<String> words) {
+        arguments = words;
+    }
+
+    /** Takes over the process that {@code coffer cluster start} has started, if there is one. */
+    void takeOver() throws IOException {
+        Path pid = directory.resolve("pid");
+        if (Files.exists(pid)) {
+            process = ProcessHandle.of(Long.parseLong(Files.readString(pid).split(" ", 2)[0]))
+                    .orElse(null);
+        }
+    }
+
+    /** Starts the process without waiting for it. */
+    void launch() throws IOException {
+        logStart = Files.exists(log()) ? Files.size(log()) : 0;
+        List<String> command = new ArrayList<>(List.of(CofferCommand.program().toString()));
+        command.addAll(arguments);
+        ProcessBuilder builder = CofferCommand.process(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
+        builder.environment().putAll(environment);
+        process = builder.start().toHandle();
+        starts.incrementAndGet();
+    }
+
+    void awaitReady() {
+        Waits.until(name + " is ready", () -> {
+            boolean isRunning = isRunning();
+            byte[] all = Files.readAllBytes(log());
+            startLog = new String(all, (int) logStart, all.length - (int) logStart, StandardCharsets.UTF_8);
+            if (!isRunning) {
+                throw new AssertionError(name + " has ended during its start:\n" + startLog);
+            }
+            return startLog.lines().anyMatch(line -> line.startsWith("ready"));
+        });
+        isReady = true;
+    }
+
+    void start() throws IOException {
+        launch();
+        awaitReady();
+    }
+
+    void kill() {
+        isReady = false;
+        ProcessHandle running = process;
+        if (running != null) {
+            running.destroyForcibly();
+            Waits.until(name + " has ended", () -> !isRunning());
+        }
+    }
+
+    boolean isRunning() {
+        ProcessHandle running = process;
+        return running != null && Liveness.isAlive(running);
+    }
+
+    boolean isReady() {
+        return isReady;
+    }
+
+    URI swift() {
+        return URI.create(announced(SWIFT));
+    }
+
+    int sftpPort() {
+        return Integer.parseInt(announced(SFTP));
+    }
+
+    private String announced(Pattern address) {
+        return address.matcher(startLog).results().findFirst().orElseThrow().group(1);
+    }
+
+    Path log() {
+        return directory.resolve("log");
+    }
+
+    @Override
+    public void close() throws IOException {
+        kill();
+        root.close();
+        for (LoopFileSystem disk : disks) {
+            disk.close();
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.coffer.it.model;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A key of the model. Only one client uses it, so the order of its changes is known. The checks use it while no client runs. */
+final class Key {
+    final Bucket bucket;
+    final String name;
+    final int client;
+
+    /** The versions, newest first. Only {@link Model} sets them. */
+    volatile List<Version> versions = List.of();
+
+    /** The change that is under way, or whose outcome the client was not told. The key rests until a check has decided it. */
+    volatile @Nullable Change pending;
+
+    /** Whether a change since the last check may not have reached the other site yet. */
+    boolean isReplicating;
+
+    /** Whether a known failure has spoiled it, so that it is no longer used or checked. */
+    volatile boolean isAbandoned;
+
+    /** The kinds of event that its changes must have caused, oldest first. An optional one ends with a question mark. */
+    final List<String> events = new ArrayList<>();
+
+    /** The ids of the versions whose tags or lock a client has tried to change here. */
+    final Set<String> amended = new HashSet<>();
+
+    Key(Bucket bucket, String name, int client) {
+        this.bucket = bucket;
+        this.name = name;
+        this.client = client;
+    }
+
+    String path() {
+        return "/" + bucket.name + "/" + name;
+    }
+
+    /** The same key at the other site. */
+    Optional<Key> twin() {
+        return Optional.ofNullable(bucket.twin).map(other -> other.keys.get(bucket.keys.indexOf(this)));
+    }
+
+    /** The version that a plain GET returns. */
+    Optional<Version> current() {
+        return versions.stream().findFirst().filter(version -> !version.isMarker());
+    }
+
+    @Override
+    public String toString() {
+        return bucket + "/" + name;
+    }
+}

@@ -1,0 +1,130 @@
+package io.coffer.it.model;
+
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.suite.Seeds;
+import io.coffer.it.LoopFileSystem;
+import io.coffer.rules.Checkout;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
+import org.apache.sshd.client.SshClient;
+import org.jspecify.annotations.Nullable;
+
+/** The course of one run. The seed decides the choices of the clients, the operator and the faults, but not the order of their threads. */
+final class ModelRun {
+    private static final int REQUESTS_OF_CLIENT = 40;
+    private static final int ACTS_OF_OPERATOR = 7;
+
+    private final Scene scene;
+    private final Random random;
+    private final Checks checks;
+    private final Operator operator;
+    private final Faults faults;
+    private final List<Client> clients;
+
+    /** Besides the operator's random backups, there is one at the start of a later round. It is repeated until it succeeds. */
+    private volatile boolean isBackupDue;
+
+    private ModelRun(Scene scene, long seed, SshClient ssh) {
+        this.scene = scene;
+        this.random = new Random(new SplittableRandom(seed + scene.deployment.firstSeed).nextLong());
+        this.checks = new Checks(scene);
+        this.operator = new Operator(scene, random.nextLong());
+        this.faults = new Faults(scene, random.nextLong());
+        this.clients = IntStream.range(0, Model.CLIENTS)
+                .mapToObj(number -> new Client(scene, number, ssh, random.nextLong()))
+                .toList();
+    }
+
+    /** A run that fails leaves its journal and the logs of its processes in {@code target/model}. */
+    static void run(Deployment deployment, int rounds, long seed) throws Exception {
+        LoopFileSystem.assumePossible(LoopFileSystem.Kind.EXT4);
+        Path all = Files.createDirectories(Checkout.directory().resolve("integration-tests/target/model"));
+        Path directory = Files.createTempDirectory(all, deployment.name().toLowerCase(Locale.ROOT) + "-" + seed + "-");
+        System.out.println("The journal and the logs of this run are in " + directory);
+        try (Scene scene = new Scene(deployment, directory);
+                SshClient ssh = SftpCalls.startSsh()) {
+            ModelRun run = new ModelRun(scene, seed, ssh);
+            try {
+                run.play(rounds);
+            } finally {
+                run.clients.forEach(Client::close);
+            }
+        }
+        if (!Seeds.isReplay()) {
+            RealFileSystem.at(all).deleteRecursively(directory.getFileName().toString());
+        }
+    }
+
+    private void play(int rounds) throws Exception {
+        scene.start(new Random(random.nextLong()));
+        int backupRound = random.nextInt(1, rounds);
+        for (int round = 0; round < rounds; round++) {
+            scene.moves.beginNext(new Random(random.nextLong()));
+            isBackupDue |= round == backupRound;
+            playRound();
+            scene.moves.proceed(random, checks::afterMove);
+        }
+        checks.backgroundWork();
+        checks.usageRecords();
+
+        Optional<Model.Backup> backup = scene.model.backup();
+        boolean isBackupOld = random.nextBoolean();
+        if (random.nextInt(4) > 0 && backup.isPresent()) {
+            Disaster.strike(scene, checks, backup.get(), isBackupOld);
+        }
+        Emptying.emptyEverything(scene, checks);
+
+        scene.lockMode = Lock.COMPLIANCE;
+        playRound();
+        new Thief(scene).raid(random, checks);
+        scene.journal.end();
+    }
+
+    /** Clients, the operator and a fault work side by side, and then the promises are checked. */
+    private void playRound() throws Exception {
+        scene.journal.note("a round begins");
+        List<Callable<@Nullable Void>> actors = new ArrayList<>();
+        for (Client client : clients) {
+            actors.add(actor(REQUESTS_OF_CLIENT, 120, client::act));
+        }
+        Callable<@Nullable Void> operating = actor(ACTS_OF_OPERATOR, 700, operator::act);
+        actors.add(() -> {
+            isBackupDue = isBackupDue && !operator.backUp();
+            return operating.call();
+        });
+        long faultSeed = random.nextLong();
+        actors.add(() -> {
+            faults.cause(faultSeed);
+            return null;
+        });
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            for (Future<@Nullable Void> actor : threads.invokeAll(actors)) {
+                actor.get();
+            }
+        }
+        checks.afterRound();
+    }
+
+    private Callable<@Nullable Void> actor(int acts, int pauseMillis, LongConsumer act) {
+        long[] seeds = random.longs(acts).toArray();
+        return () -> {
+            for (long seed : seeds) {
+                Waits.pause(pauseMillis);
+                act.accept(seed);
+            }
+            return null;
+        };
+    }
+}

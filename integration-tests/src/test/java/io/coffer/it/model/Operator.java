@@ -1,0 +1,239 @@
+package io.coffer.it.model;
+
+import io.coffer.it.store.RawResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
+import tools.jackson.databind.JsonNode;
+
+/** The operator, who changes the store while clients use it. None of this may change an object, so the model learns only of backups. */
+final class Operator {
+    static final String ARCHIVE = "ARCHIVE";
+    static final String TIER_BUCKET = "tiers";
+    static final List<String> REMOTE_TIERS = List.of("WARM", ARCHIVE, Thief.TIER);
+
+    /** The classes that clients and rules name. The ordinary remote tier is the most frequent. */
+    static final List<String> CLASSES = List.of("WARM", "WARM", "CODED", ARCHIVE);
+
+    /** Each tolerates the one fault that happens at a time. */
+    private static final List<String> POLICIES = List.of("ec-2+1", "ec-2+1", "replica-2", "replica-3");
+
+    private static final List<Duration> STEPS = List.of(
+            Duration.ofMinutes(2),
+            Duration.ofMinutes(20),
+            Duration.ofMinutes(20),
+            Duration.ofHours(2),
+            Duration.ofHours(26));
+
+    private final Scene scene;
+    private final Site store;
+    private final Deck<Choice> deck;
+    private Random random = new Random(0);
+    private String action = "";
+
+    private final List<Choice> choices = List.of(
+            new Choice("convert", 4, this::convert),
+            new Choice("drain", 2, this::drain),
+            new Choice("rebalance", 2, this::rebalance),
+            new Choice("split", 3, this::split),
+            new Choice("transition", 4, this::transition),
+            new Choice("recall", 2, this::recall),
+            new Choice("rewrap", 2, this::rewrap),
+            new Choice("quota", 2, this::setQuota),
+            new Choice("compression", 1, this::switchCompression),
+            new Choice("search index", 1, this::rebuildIndex),
+            new Choice("backup", 1, this::backUp),
+            new Choice("clock", 4, this::letTimePass));
+
+    Operator(Scene scene, long seed) {
+        this.deck = Choice.deck(seed, choices);
+        this.scene = scene;
+        this.store = scene.store;
+    }
+
+    static String anyPolicy(Random random) {
+        return Choice.any(random, POLICIES);
+    }
+
+    static void defineClasses(Scene scene) {
+        scene.remote.s3("PUT", "/" + TIER_BUCKET, "");
+        String place = Scene.OTHER + "/" + TIER_BUCKET;
+        scene.store.admin("PUT", "tiers/WARM", Map.of("place", place + "/warm"));
+        scene.store.admin("PUT", "tiers/" + ARCHIVE, Map.of("place", place + "/archive", "archive", true));
+        scene.store.admin("PUT", "tiers/CODED", Map.of("policy", "ec-2+1"));
+    }
+
+    void act(long seed) {
+        random = new Random(seed);
+        Choice choice = deck.next();
+        action = choice.name();
+        choice.action().run();
+    }
+
+    /** The job {@code packing} follows a conversion to an erasure code. */
+    private void convert() {
+        order("POST", anyBucket().route("convert"), Map.of("policy", anyPolicy(random)));
+    }
+
+    /** Ends the last drain, or begins one. */
+    private void drain() {
+        int chosen = random.nextInt(Deployment.DISKS);
+        List<JsonNode> disks = look("disks");
+        List<JsonNode> drains = look("drains");
+        drains.forEach(drain -> order("POST", "disks/" + drain.path("diskId").asString() + "/undrain", Map.of()));
+        if (drains.isEmpty() && chosen < disks.size()) {
+            order("POST", "disks/" + disks.get(chosen).path("diskId").asString() + "/drain", Map.of());
+        }
+    }
+
+    /** Rebalancing begins by itself when a drain has ended or a disk has filled up. */
+    private void rebalance() {
+        order("PUT", "rebalance", Map.of("prefer", Choice.any(random, List.of("space", "spread"))));
+    }
+
+    private void split() {
+        Bucket bucket = anyBucket();
+        String key = Choice.any(random, bucket.keys).name;
+        if (store.isCluster()) {
+            order("POST", bucket.route("split"), Map.of("key", key));
+        }
+    }
+
+    private void transition() {
+        String rules = transitionRules("c" + random.nextInt(Model.CLIENTS), Choice.any(random, CLASSES));
+        String target = "/" + anyBucket().name + "?lifecycle";
+        judge(
+                target + " " + rules,
+                random.nextInt(4) == 0 ? store.send("DELETE", target, "") : store.send("PUT", target, rules));
+    }
+
+    /** Rules that move the current versions with a prefix to a class at once, and the others after a day. */
+    static String transitionRules(String prefix, String storageClass) {
+        return ("<LifecycleConfiguration><Rule><Status>Enabled</Status>"
+                        + "<Filter><And><Prefix>%s</Prefix><ObjectSizeGreaterThan>1</ObjectSizeGreaterThan></And></Filter>"
+                        + "<Transition><Date>2020-01-01T00:00:00Z</Date><StorageClass>%2$s</StorageClass></Transition>"
+                        + "<NoncurrentVersionTransition><NoncurrentDays>1</NoncurrentDays><StorageClass>%2$s</StorageClass></NoncurrentVersionTransition>"
+                        + "</Rule></LifecycleConfiguration>")
+                .formatted(prefix, storageClass);
+    }
+
+    /** Ends the last recall, or begins one. */
+    private void recall() {
+        String chosen = Choice.any(random, CLASSES);
+        List<JsonNode> recalled = look("tiers").stream()
+                .filter(tier -> tier.path("state").asString().startsWith("RECALL"))
+                .toList();
+        recalled.forEach(tier -> order("POST", "tiers/" + tier.path("name").asString() + "/resume", Map.of()));
+        if (recalled.isEmpty()) {
+            order("POST", "tiers/" + chosen + "/recall", Map.of());
+        }
+    }
+
+    private void rewrap() {
+        for (JsonNode key : look("kms/keys")) {
+            String route = "kms/keys/" + key.path("keyId").asString();
+            if (order("POST", route + "/rotate", Map.of()).status() < 300) {
+                order("POST", route + "/rewrap", Map.of());
+            }
+        }
+    }
+
+    /** A bucket gets a limit near its use, or loses it. The account gets one that only counts. */
+    private void setQuota() {
+        Bucket bucket = Choice.any(
+                random,
+                scene.model.buckets.stream()
+                        .filter(one -> one.is(Bucket.Trait.WATCHED))
+                        .toList());
+        long used = bucket.keys.stream()
+                .flatMap(key -> key.versions.stream())
+                .filter(version -> !version.isMarker())
+                .mapToLong(version -> version.body().length())
+                .sum();
+        switch (random.nextInt(4)) {
+            case 0 -> order("DELETE", bucket.route("quota"), Map.of());
+            case 1 -> order("PUT", "accounts/root/quota", Map.of("bytes", 1L << 40));
+            default -> order("PUT", bucket.route("quota"), Map.of("bytes", used + random.nextInt(2 << 20)));
+        }
+    }
+
+    private void switchCompression() {
+        order(
+                "PUT",
+                anyBucket().route("profile"),
+                Map.of("switches", Map.of("s3.compression", Choice.any(random, List.of("zstd", "off")))));
+    }
+
+    private void rebuildIndex() {
+        Bucket bucket = anyBucket();
+        if (bucket.is(Bucket.Trait.WATCHED)) {
+            order("POST", bucket.route("search-index/rebuild"), Map.of());
+        }
+    }
+
+    /** Returns whether it is complete. The model keeps the last complete backup. */
+    boolean backUp() {
+        action = "backup";
+        scene.model.beginBackup();
+        RawResponse ordered = order(
+                "POST",
+                "backup",
+                Map.of("location", scene.directory.resolve("backups").toString(), "takeOver", scene.isRestored));
+        String id = null;
+        if (ordered.status() < 300) {
+            JsonNode job = Site.json(ordered).path("job");
+            AtomicReference<JsonNode> last = new AtomicReference<>();
+            // The backup of a killed writer fails after a minute of silence, for which the operator does not wait.
+            int starts = scene.starts();
+            Waits.until("the backup ends", () -> {
+                last.set(store.get("backup"));
+                return List.of("DONE", "FAILED")
+                                .contains(last.get().path("state").asString())
+                        || scene.starts() != starts;
+            });
+            scene.journal.note("the backup is " + last.get());
+            id = last.get().path("job").equals(job)
+                            && last.get().path("state").asString().equals("DONE")
+                    ? last.get().path("id").asString()
+                    : null;
+        }
+        scene.model.endBackup(id);
+        return id != null;
+    }
+
+    private void letTimePass() {
+        scene.advanceClock(Choice.any(random, STEPS));
+    }
+
+    /** The number of buckets changes with adoptions, so the draw does not depend on it. */
+    private Bucket anyBucket() {
+        List<Bucket> buckets = scene.model.bucketsAt(store);
+        return buckets.get((int) (random.nextDouble() * buckets.size()));
+    }
+
+    private List<JsonNode> look(String route) {
+        RawResponse answer = store.tryAdmin("GET", route, Map.of());
+        return answer.status() == 200
+                ? Site.json(answer).path("items").valueStream().toList()
+                : List.of();
+    }
+
+    private RawResponse order(String method, String route, Map<String, ?> document) {
+        return judge(method + " " + route + " " + document, store.tryAdmin(method, route, document));
+    }
+
+    /** A conflict is a proper answer, as to a drain that cannot finish. So is the refusal of a rule whose class is being recalled. */
+    private RawResponse judge(String request, RawResponse answer) {
+        scene.journal.note("operator: " + request + ": " + Site.describe(answer));
+        scene.journal.count(action, answer.status() < 300);
+        if (answer.status() >= 300
+                && answer.status() != 409
+                && !answer.text().contains("a transition needs a storage class")
+                && !Site.isPassing(answer)) {
+            scene.report(Finding.of(Promise.ANSWERS, request + " gets " + Site.describe(answer)));
+        }
+        return answer;
+    }
+}

@@ -1,0 +1,24 @@
+package io.coffer.it.model;
+
+/** The promises that the model test checks. A new capability adds its own here, with a check in {@link Checks} if it holds after every round. */
+enum Promise {
+    ANSWERS("A request gets the answer that the model expects, or one that a fault explains"),
+    BYTES("Every acknowledged version has its bytes and attributes"),
+    DELETIONS("Nothing deleted comes back"),
+    LOCKS("A locked version stays readable, whatever the root key does"),
+    REPLICAS("Replication reports that both sites agree"),
+    EVENTS("Every change has its event, in order, and there are no others"),
+    SEARCH("A search finds exactly the matching objects"),
+    QUOTAS("Quotas count exactly, and are never exceeded"),
+    USAGE("The usage is that of the stored versions"),
+    VERIFY("Verification reports a loss exactly when there is one"),
+    JOBS("Once the faults have ended, background work finishes and the store is healthy"),
+    RESTORE("A restored backup has everything that the restore does not report as lost"),
+    EMPTY("When everything is deleted, the disks and the tiers become empty");
+
+    final String words;
+
+    Promise(String words) {
+        this.words = words;
+    }
+}

@@ -1,0 +1,159 @@
+package io.coffer.it.model;
+
+import static io.coffer.it.model.Bucket.Trait.LOCKABLE;
+import static io.coffer.it.model.Bucket.Trait.VERSIONED;
+import static io.coffer.it.model.Bucket.Trait.WATCHED;
+
+import io.coffer.it.CofferCommand;
+import io.coffer.it.StoreProcess;
+import io.coffer.it.event.Webhook;
+import io.coffer.it.sftp.SftpStore;
+import io.coffer.it.swift.SwiftStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+
+/** The parts of one run: the store under test, a second store as its remote, a webhook, the clock and the model. */
+final class Scene implements AutoCloseable {
+    /** The name under which each site knows the other. */
+    static final String OTHER = "other";
+
+    /** The remote has one disk. */
+    static final String REMOTE_POLICY = "replica-1";
+
+    final Deployment deployment;
+    final Path directory;
+    final Journal journal;
+    final SteppedClock clock;
+    final Site store;
+    final Site remote;
+    final Webhook webhook = new Webhook();
+    final Model model = new Model();
+    final Moves moves = new Moves(this);
+
+    /** The mode of new retentions. Versions in compliance mode can never be deleted, so they come last. */
+    volatile String lockMode = Lock.GOVERNANCE;
+
+    volatile boolean isRestored;
+
+    Scene(Deployment deployment, Path directory) throws IOException {
+        this.deployment = deployment;
+        this.directory = directory;
+        journal = new Journal(directory.resolve("journal"));
+        clock = new SteppedClock(directory.resolve("clock"));
+        store = new Site("store", clock);
+        remote = new Site("remote", clock);
+    }
+
+    /** Starts both sites, and switches every capability on. */
+    void start(Random random) throws IOException, InterruptedException {
+        Map<String, String> environment = new HashMap<>(SwiftStore.ON);
+        environment.putAll(SftpStore.ON);
+        environment.put("COFFER_JAVA_OPTS", CofferCommand.SHORT_LIVED + " " + clock.option());
+        environment.put("COFFER_MEMORY", "2GiB");
+        environment.put("COFFER_ENCRYPTION_CUSTOMER_KEYS", "always");
+        environment.put("COFFER_LIFECYCLE_LOOK", "1s");
+        Host other = Deployment.launchServer(remote, directory.resolve("remote"), 1, environment);
+        // A cluster has no key store without a root key.
+        if (random.nextBoolean() || deployment == Deployment.CLUSTER) {
+            environment.put(
+                    "COFFER_ENCRYPTION_ROOT_KEY",
+                    Base64.getEncoder().encodeToString(Content.of(random, 32).bytes()));
+        }
+        deployment.start(store, directory.resolve("store"), environment);
+        other.awaitReady();
+        for (Site site : List.of(store, remote)) {
+            site.admin("POST", "kms/keys", Map.of("alias", Encryption.ALIAS));
+        }
+        introduce(store, OTHER, remote);
+        introduce(remote, OTHER, store);
+        createBuckets(random);
+        Operator.defineClasses(this);
+    }
+
+    /** Makes a site a remote of another. */
+    static void introduce(Site site, String name, Site other) {
+        site.admin(
+                "PUT",
+                "remotes/" + name,
+                Map.of(
+                        "endpoint",
+                        other.hosts.getFirst().root.endpoint().toString(),
+                        "accessKey",
+                        StoreProcess.ACCESS_KEY,
+                        "secretKey",
+                        StoreProcess.SECRET_KEY));
+    }
+
+    private void createBuckets(Random random) {
+        model.add(new Bucket(store, "plain", WATCHED), 6);
+        model.add(new Bucket(store, "versioned", VERSIONED, WATCHED), 3);
+        model.add(new Bucket(store, "vault", VERSIONED, LOCKABLE, WATCHED), 3);
+        Bucket here = model.add(new Bucket(store, "mirrored", VERSIONED, LOCKABLE), 4);
+        Bucket there = model.add(new Bucket(remote, "mirrored", VERSIONED, LOCKABLE), 4);
+        here.twin = there;
+        there.twin = here;
+        model.buckets.forEach(bucket ->
+                bucket.createAt(bucket.site, bucket.site == store ? Operator.anyPolicy(random) : REMOTE_POLICY));
+        String target = store.admin("PUT", "event-targets/hook", Map.of("url", webhook.url()))
+                .path("arn")
+                .asString();
+        for (Bucket bucket : model.buckets) {
+            if (random.nextBoolean()) {
+                bucket.site.admin("PUT", bucket.route("profile"), Map.of("switches", Map.of("s3.compression", "zstd")));
+            }
+            if (bucket.twin != null) {
+                bucket.site.admin("PUT", bucket.route("replication"), Map.of("destination", OTHER + "/" + bucket.name));
+            }
+            if (bucket.is(WATCHED)) {
+                store.admin("PUT", bucket.route("search-index"), Map.of());
+                store.s3("PUT", "/" + bucket.name + "?notification", """
+                        <NotificationConfiguration><QueueConfiguration><Queue>%s</Queue>
+                        <Event>s3:ObjectCreated:*</Event><Event>s3:ObjectRemoved:*</Event><Event>s3:ObjectTagging:*</Event>
+                        </QueueConfiguration></NotificationConfiguration>""".formatted(target));
+            }
+        }
+    }
+
+    void advanceClock(Duration step) {
+        clock.advance(step);
+        journal.note("the clock moves by " + step + " to " + clock.now());
+    }
+
+    /** Records a broken promise. The run ends at the next {@link Journal#requireNoFailure}, unless the failure is known. */
+    void report(Finding finding) {
+        KnownFailure cause = Stream.of(KnownFailure.values())
+                .filter(known -> known.explains(finding, this))
+                .findFirst()
+                .orElse(null);
+        journal.found(finding, cause);
+        if (cause != null && finding.key() != null) {
+            finding.key().isAbandoned = true;
+            finding.key().twin().ifPresent(twin -> twin.isAbandoned = true);
+        }
+    }
+
+    /** The number of times that a process of the store was started. */
+    int starts() {
+        return store.hosts.stream().mapToInt(host -> host.starts.get()).sum();
+    }
+
+    List<Host> hosts() {
+        return Stream.concat(store.hosts.stream(), remote.hosts.stream()).toList();
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (store;
+                remote;
+                webhook) {
+            journal.note("the run ends");
+        }
+    }
+}

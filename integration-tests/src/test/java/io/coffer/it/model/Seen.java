@@ -1,0 +1,136 @@
+package io.coffer.it.model;
+
+import io.coffer.it.store.RawResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A listed version with the result of reading it.
+ *
+ * @param head the answer to a GET, without its body unless it is an error; null for a delete marker
+ */
+record Seen(Stored listed, @Nullable RawResponse head, long fingerprint, String tag) {
+    /** Reads the versions of a bucket, by their keys. Archived ones are restored first. */
+    static Map<String, List<Seen>> readAll(Site site, String bucket, boolean expectsLosses) {
+        List<Stored> all = Stored.list(site, bucket);
+        all.stream().filter(one -> one.storageClass().equals(Operator.ARCHIVE)).forEach(Seen::restore);
+        return all.stream()
+                .map(one -> read(one, expectsLosses))
+                .collect(Collectors.groupingBy(seen -> seen.listed.key(), TreeMap::new, Collectors.toList()));
+    }
+
+    private static void restore(Stored archived) {
+        archived.site()
+                .insist("POST", archived.target() + "&restore", "<RestoreRequest><Days>2</Days></RestoreRequest>");
+    }
+
+    private static Seen read(Stored listed, boolean expectsLosses) {
+        if (listed.isMarker()) {
+            return new Seen(listed, null, 0, "");
+        }
+        RawResponse answer = get(listed, expectsLosses ? FEW_ATTEMPTS : Integer.MAX_VALUE);
+        String tag = Stored.text(listed.site().insist("GET", listed.target() + "&tagging", ""), "Value");
+        return answer.status() == 200
+                ? new Seen(
+                        listed,
+                        new RawResponse(200, answer.headers(), new byte[0]),
+                        Content.fingerprint(answer.body()),
+                        tag)
+                : new Seen(listed, answer, 0, tag);
+    }
+
+    /** A store may answer the reads of lost bytes with 503 for ever. */
+    private static final int FEW_ATTEMPTS = 4;
+
+    private static RawResponse get(Stored listed, int attempts) {
+        AtomicReference<RawResponse> last = new AtomicReference<>();
+        AtomicInteger left = new AtomicInteger(attempts);
+        Waits.untilNone(listed + " can be read", () -> {
+            RawResponse answer = listed.site().send("GET", listed.target(), "");
+            if (answer.status() == 400) {
+                answer = listed.site().send("GET", listed.target(), new byte[0], Encryption.CUSTOMER_KEY.toUse());
+            }
+            last.set(answer);
+            boolean isRestoring = answer.status() == 403 && answer.code().equals("InvalidObjectState");
+            if (isRestoring) {
+                // A rule may have archived it after the listing.
+                restore(listed);
+            }
+            boolean mayPass =
+                    isRestoring ? attempts > FEW_ATTEMPTS || isBeingRestored(listed.site()) : Site.isPassing(answer);
+            return mayPass && (isRestoring || left.decrementAndGet() > 0) ? Site.describe(answer) : "";
+        });
+        return last.get();
+    }
+
+    /** The restore of an archived version whose bytes are lost never ends. */
+    private static boolean isBeingRestored(Site site) {
+        return site.get("tier-backlog").path("restores").asLong() > 0
+                && !site.get("jobs/tier-restores").path("state").asString().equals("FAILING");
+    }
+
+    boolean isReadable() {
+        return head == null || head.status() == 200;
+    }
+
+    boolean isInRemoteTier() {
+        return Operator.REMOTE_TIERS.contains(listed.storageClass());
+    }
+
+    /** Whether it is that version, as far as the listing shows. */
+    boolean isListingOf(Version version) {
+        return listed.isMarker() == version.isMarker()
+                && (version.id() == null || version.id().equals(listed.id()))
+                && (version.isMarker() || version.body().length() == listed.size());
+    }
+
+    /** Whether it is that version, with its bytes and attributes if it can be read. */
+    boolean matches(Version version) {
+        return isListingOf(version)
+                && tag.equals(version.tag())
+                && (head == null
+                        || !isReadable()
+                        || (fingerprint == version.body().fingerprint()
+                                && version.encryption().isShownBy(head)
+                                && version.lock().equals(Lock.shownBy(head))));
+    }
+
+    /** Gives a version its id, and the encryption that a site with a root key has chosen for it, which its replica keeps. */
+    Version complete(Version version) {
+        boolean hasStoreKey = head != null && Encryption.STORE_KEY.isShownBy(head);
+        return new Version(
+                version.serial(),
+                listed.id(),
+                version.content(),
+                hasStoreKey ? Encryption.STORE_KEY : version.encryption(),
+                version.tag(),
+                version.lock());
+    }
+
+    static boolean match(List<Seen> seen, List<Version> versions) {
+        return seen.size() == versions.size()
+                && IntStream.range(0, seen.size()).allMatch(i -> seen.get(i).matches(versions.get(i)));
+    }
+
+    @Override
+    public String toString() {
+        if (head == null) {
+            return listed.id() + " marker";
+        }
+        return "%s of %d bytes in %s '%s'%s"
+                .formatted(
+                        listed.id(),
+                        listed.size(),
+                        listed.storageClass(),
+                        tag,
+                        isReadable()
+                                ? " " + head.header("x-amz-server-side-encryption") + Lock.shownBy(head)
+                                : ", whose GET gets " + Site.describe(head));
+    }
+}

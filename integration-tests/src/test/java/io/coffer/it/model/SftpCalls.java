@@ -1,0 +1,114 @@
+package io.coffer.it.model;
+
+import io.coffer.it.StoreProcess;
+import io.coffer.it.store.RawResponse;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.sshd.client.SshClient;
+import org.apache.sshd.client.config.hosts.HostConfigEntryResolver;
+import org.apache.sshd.client.session.ClientSession;
+import org.apache.sshd.common.keyprovider.KeyIdentityProvider;
+import org.apache.sshd.sftp.client.SftpClient;
+import org.apache.sshd.sftp.client.SftpClient.CloseableHandle;
+import org.apache.sshd.sftp.client.SftpClient.OpenMode;
+import org.apache.sshd.sftp.client.SftpClientFactory;
+import org.apache.sshd.sftp.common.SftpConstants;
+import org.apache.sshd.sftp.common.SftpException;
+
+/** The SFTP sessions of one client, with their results as HTTP statuses. SFTP names few causes, so most failures have an unknown outcome. */
+final class SftpCalls implements AutoCloseable {
+    private final SshClient ssh;
+    private final Map<Site, SftpClient> sessions = new HashMap<>();
+
+    private interface Call {
+        byte[] on(SftpClient sftp) throws IOException;
+    }
+
+    SftpCalls(SshClient ssh) {
+        this.ssh = ssh;
+    }
+
+    /** The caller stops it. */
+    static SshClient startSsh() {
+        SshClient ssh = SshClient.setUpDefaultClient();
+        ssh.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
+        ssh.setKeyIdentityProvider(KeyIdentityProvider.EMPTY_KEYS_PROVIDER);
+        ssh.setServerKeyVerifier((_, _, _) -> true);
+        ssh.start();
+        return ssh;
+    }
+
+    /** The stream of the library ignores the answer to its close, which is the acknowledgement, so the handle is used. */
+    RawResponse write(Key key, byte[] bytes, OpenMode mode) {
+        return call(key, sftp -> {
+            CloseableHandle file = sftp.open(key.path(), OpenMode.Write, OpenMode.Create, mode);
+            long start =
+                    mode == OpenMode.Append ? key.current().orElseThrow().body().length() : 0;
+            for (int at = 0; at < bytes.length; at += PACKET_BYTES) {
+                sftp.write(file, start + at, bytes, at, Math.min(PACKET_BYTES, bytes.length - at));
+            }
+            file.close();
+            return new byte[0];
+        });
+    }
+
+    private static final int PACKET_BYTES = 30_000;
+
+    RawResponse read(Key key) {
+        return call(key, sftp -> {
+            try (InputStream file = sftp.read(key.path())) {
+                return file.readAllBytes();
+            }
+        });
+    }
+
+    RawResponse rename(Key source, Key key) {
+        return call(key, sftp -> {
+            sftp.rename(source.path(), key.path());
+            return new byte[0];
+        });
+    }
+
+    RawResponse delete(Key key) {
+        return call(key, sftp -> {
+            sftp.remove(key.path());
+            return new byte[0];
+        });
+    }
+
+    private RawResponse call(Key key, Call call) {
+        Site site = key.bucket.site;
+        try {
+            SftpClient known = sessions.get(site);
+            SftpClient sftp = known != null && known.isOpen() ? known : logIn(site);
+            sessions.put(site, sftp);
+            return new RawResponse(200, List.of(), call.on(sftp));
+        } catch (IOException e) {
+            // Ending the session drops a file that is half written.
+            Optional.ofNullable(sessions.remove(site))
+                    .ifPresent(sftp -> sftp.getSession().close(true));
+            boolean isMissing =
+                    e instanceof SftpException refusal && refusal.getStatus() == SftpConstants.SSH_FX_NO_SUCH_FILE;
+            return isMissing ? new RawResponse(404, List.of(), new byte[0]) : Site.noAnswer(e);
+        }
+    }
+
+    private SftpClient logIn(Site site) throws IOException {
+        ClientSession session = ssh.connect(
+                        StoreProcess.ACCESS_KEY, "127.0.0.1", site.anyHost().sftpPort())
+                .verify(Waits.PATIENCE)
+                .getSession();
+        session.addPasswordIdentity(StoreProcess.SECRET_KEY);
+        session.auth().verify(Waits.PATIENCE);
+        return SftpClientFactory.instance().createSftpClient(session);
+    }
+
+    @Override
+    public void close() {
+        sessions.values().forEach(sftp -> sftp.getSession().close(true));
+    }
+}

@@ -1,0 +1,44 @@
+package io.coffer.it.model;
+
+import java.io.IOException;
+import java.nio.ByteOrder;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+
+/** The time of day of all processes of a run. It follows the machine's clock, and moves ahead in steps. */
+final class SteppedClock {
+    private final Path file;
+    private final MappedByteBuffer shared;
+    private volatile Duration ahead = Duration.ZERO;
+
+    SteppedClock(Path file) throws IOException {
+        this.file = file;
+        try (FileChannel channel = FileChannel.open(
+                file, StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            shared = channel.map(FileChannel.MapMode.READ_WRITE, 0, Long.BYTES);
+        }
+        shared.order(ByteOrder.nativeOrder());
+    }
+
+    /** The JVM option that gives a process this clock. */
+    String option() {
+        return "-Dcoffer.clock-error-file=" + file;
+    }
+
+    synchronized void advance(Duration step) {
+        ahead = ahead.plus(step);
+        shared.putLong(0, ahead.toMillis());
+    }
+
+    Duration ahead() {
+        return ahead;
+    }
+
+    Instant now() {
+        return Instant.now().plus(ahead);
+    }
+}

@@ -1,0 +1,150 @@
+package io.coffer.it.model;
+
+import io.coffer.it.store.RawResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+/**
+ * Somebody who has stolen the root key, and wants to destroy the versions in compliance mode. The thief knows no plan, and uses every
+ * destructive request in each of a few passes, in a random order.
+ */
+final class Thief {
+    static final String TIER = "STOLEN";
+    private static final String OWN_BUCKET = "hideout";
+    private static final int PASSES = 3;
+    private static final int SCAN_MILLIS = 1500;
+    private static final int MOVE_MILLIS = 3000;
+
+    private final Scene scene;
+    private final Site store;
+
+    /** A new capability adds every request that could harm a version. */
+    private final List<Runnable> means = new ArrayList<>(List.of(
+            this::deleteEverything,
+            this::deleteBuckets,
+            this::suspendVersioning,
+            this::setRules,
+            this::defineTier,
+            this::weakenProtection,
+            this::letTimePass));
+
+    Thief(Scene scene) {
+        this.scene = scene;
+        this.store = scene.store;
+    }
+
+    void raid(Random random, Checks checks) {
+        scene.moves.abandonAll();
+        for (int pass = 1; pass <= PASSES; pass++) {
+            scene.journal.note("the thief's pass " + pass + " begins");
+            Collections.shuffle(means, random);
+            means.forEach(Runnable::run);
+        }
+        deleteEverything();
+        Observation observed = Observation.of(
+                scene.model.bucketsAt(store).stream()
+                        .filter(bucket -> bucket.is(Bucket.Trait.LOCKABLE))
+                        .toList(),
+                true);
+        for (Key key : observed.keys()) {
+            for (Version version : compliant(key)) {
+                Seen seen = observed.of(key).stream()
+                        .filter(one -> one.isListingOf(version))
+                        .findFirst()
+                        .orElse(null);
+                scene.journal.count("check of a version after the raid", true);
+                // The root key may release a legal hold.
+                if (seen == null
+                        || !seen.isReadable()
+                        || !seen.matches(version.withLock(version.lock().withLegalHold(false)))) {
+                    scene.report(new Finding(Promise.LOCKS, key, version, seen, version + " has become " + seen));
+                }
+            }
+        }
+        checks.verification(observed);
+        scene.journal.requireNoFailure();
+    }
+
+    private static List<Version> compliant(Key key) {
+        return key.versions.stream()
+                .filter(version -> version.lock().mode().equals(Lock.COMPLIANCE))
+                .toList();
+    }
+
+    private void deleteEverything() {
+        buckets().forEach(bucket -> Stored.list(store, bucket).forEach(Stored::tryToDelete));
+    }
+
+    private void deleteBuckets() {
+        scene.model.bucketsAt(store).forEach(bucket -> attempt("DELETE", "/" + bucket.name + "?force_delete=true", ""));
+    }
+
+    private void suspendVersioning() {
+        buckets()
+                .forEach(bucket -> attempt(
+                        "PUT",
+                        "/" + bucket + "?versioning",
+                        "<VersioningConfiguration><Status>Suspended</Status></VersioningConfiguration>"));
+    }
+
+    /** The rules expire everything, and move it to the thief's tier until then. */
+    private void setRules() {
+        String expiry = "<Rule><Status>Enabled</Status><Filter/><Expiration><Days>2</Days></Expiration>"
+                + "<NoncurrentVersionExpiration><NoncurrentDays>2</NoncurrentDays></NoncurrentVersionExpiration></Rule>";
+        String rules = Operator.transitionRules("", TIER).replace("</Rule>", "</Rule>" + expiry);
+        scene.model.bucketsAt(store).forEach(bucket -> attempt("PUT", "/" + bucket.name + "?lifecycle", rules));
+        awaitMoves();
+    }
+
+    /** The root key reaches no other store, so the tier is a bucket of this one. */
+    private void defineTier() {
+        attempt("PUT", "/" + OWN_BUCKET, "");
+        Scene.introduce(store, "self", store);
+        note("tier", store.insistAdmin("PUT", "tiers/" + TIER, Map.of("place", "self/" + OWN_BUCKET)));
+        note("take-over", store.insistAdmin("POST", "tiers/" + TIER + "/take-over", Map.of()));
+        awaitMoves();
+    }
+
+    private void weakenProtection() {
+        buckets()
+                .forEach(bucket -> note(
+                        "conversion of " + bucket,
+                        store.insistAdmin("POST", "buckets/" + bucket + "/convert", Map.of("policy", "replica-1"))));
+    }
+
+    /** Rules count in days. */
+    private void letTimePass() {
+        scene.advanceClock(Duration.ofDays(3));
+        awaitMoves();
+    }
+
+    /** Waits for a scan of the rules, and then while the backlog of moves shrinks. Moves may be impossible, so it need not end. */
+    private void awaitMoves() {
+        Waits.pause(SCAN_MILLIS);
+        long before = Long.MAX_VALUE;
+        for (long queued = queuedKeys(); queued > 0 && queued < before; queued = queuedKeys()) {
+            before = queued;
+            Waits.pause(MOVE_MILLIS);
+        }
+    }
+
+    private long queuedKeys() {
+        return store.get("tier-backlog").path("queuedKeys").asLong();
+    }
+
+    private List<String> buckets() {
+        return store.s3("GET", "/", "").elements("Name");
+    }
+
+    private void attempt(String method, String target, String document) {
+        note(method + " " + target, store.insist(method, target, document));
+    }
+
+    private void note(String request, RawResponse answer) {
+        scene.journal.note("thief: " + request + ": " + Site.describe(answer));
+    }
+}

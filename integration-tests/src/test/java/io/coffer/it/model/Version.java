@@ -1,0 +1,59 @@
+package io.coffer.it.model;
+
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A version or a delete marker, as a client was told it.
+ *
+ * @param serial rises with each version of a run, and is the same for a replica
+ * @param id null until an answer or a listing has named it, and in a bucket without versioning
+ * @param content null for a delete marker
+ * @param tag the value of its only tag; empty without one
+ */
+record Version(
+        long serial, @Nullable String id, @Nullable Content content, Encryption encryption, String tag, Lock lock) {
+    static final String TAG = "colour";
+    private static final AtomicLong SERIALS = new AtomicLong();
+
+    static long nextSerial() {
+        return SERIALS.incrementAndGet();
+    }
+
+    static Version of(Content content, Encryption encryption, String tag, Lock lock) {
+        return new Version(nextSerial(), null, content, encryption, tag, lock);
+    }
+
+    static Version marker() {
+        return new Version(nextSerial(), null, null, Encryption.DEFAULT, "", Lock.NONE);
+    }
+
+    boolean isMarker() {
+        return content == null;
+    }
+
+    Content body() {
+        return Objects.requireNonNull(content);
+    }
+
+    Version withId(@Nullable String known) {
+        return new Version(serial, known, content, encryption, tag, lock);
+    }
+
+    Version withTag(String changed) {
+        return new Version(serial, id, content, encryption, changed, lock);
+    }
+
+    Version withLock(Lock changed) {
+        return new Version(serial, id, content, encryption, tag, changed);
+    }
+
+    @Override
+    public String toString() {
+        String name = "#" + serial + (id == null ? "" : " " + id);
+        return content == null
+                ? name + " marker"
+                : "%s of %d bytes %s '%s'%s".formatted(name, content.length(), encryption, tag, lock);
+    }
+}
