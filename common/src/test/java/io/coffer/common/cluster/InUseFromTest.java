@@ -15,9 +15,12 @@ import io.coffer.proto.metadata.ClusterMessages;
 import io.coffer.proto.metadata.CommandMessages;
 import io.coffer.proto.metadata.RowMessages;
 import io.coffer.proto.metadata.ValueMessages;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +38,9 @@ class InUseFromTest {
             "ChangesHash.first",
             "ChangesHash.last",
             "ChangesHash.hash");
+
+    /** The number of fields and constants that came with each released version. */
+    private static final Map<Integer, Long> FROZEN = Map.of(1, 610L, 2, 11L, 3, 25L, 4, 92L, 5, 12L, 6, 374L);
 
     /** The fields of version 1. */
     private static final String VERSION_1 = """
@@ -220,6 +226,48 @@ class InUseFromTest {
                 || !VERSION_1.contains("\n" + field.getContainingType().getName() + ": ")
                         && !holders.isEmpty()
                         && holders.stream().allMatch(InUseFromTest::hasVersion);
+    }
+
+    /** A release refuses nothing of its own version, so a later addition to that version would reach members that cannot apply it. */
+    @Test
+    void aReleasedVersionGainsNothing() {
+        List<FieldDescriptor> fields = new ArrayList<>(fields());
+        // The commands and rows of later versions also contain the messages of other files.
+        for (int i = 0; i < fields.size(); i++) {
+            FieldDescriptor field = fields.get(i);
+            if (field.getType() == FieldDescriptor.Type.MESSAGE && firstVersion(field, fields) > KnownVersions.FIRST) {
+                fields.addAll(field.getMessageType().getFields().stream()
+                        .filter(inner -> !fields.contains(inner))
+                        .toList());
+            }
+        }
+        Stream<Integer> ofConstants = fields.stream()
+                .filter(field -> field.getType() == FieldDescriptor.Type.ENUM)
+                .flatMap(field -> field.getEnumType().getValues().stream())
+                .distinct()
+                .map(InUseFrom::of);
+        Stream<Integer> ofFields = fields.stream()
+                .filter(field -> !IGNORED.contains(field.getContainingType().getName() + "." + field.getName()))
+                .map(field -> firstVersion(field, fields));
+        assertThat(Stream.concat(ofFields, ofConstants)
+                        .collect(Collectors.groupingBy(version -> version, Collectors.counting())))
+                .as("the fields and constants of each version; a new one needs a version that no release has")
+                .containsAllEntriesOf(FROZEN);
+    }
+
+    /** The field's own version, or the lowest one in which its message can be stored if that is higher. */
+    private static int firstVersion(FieldDescriptor field, List<FieldDescriptor> fields) {
+        // A message may contain itself.
+        List<FieldDescriptor> outside = fields.stream()
+                .filter(other -> !other.getContainingType().equals(field.getContainingType()))
+                .toList();
+        int ofMessage = outside.stream()
+                .filter(holder -> holder.getType() == FieldDescriptor.Type.MESSAGE
+                        && holder.getMessageType().equals(field.getContainingType()))
+                .mapToInt(holder -> firstVersion(holder, outside))
+                .min()
+                .orElse(KnownVersions.FIRST);
+        return Math.max(InUseFrom.of(field), ofMessage);
     }
 
     @Test
