@@ -4,13 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.job.JobKind;
 import io.coffer.common.suite.Suite;
 import io.coffer.deploy.cli.admin.InProcessAdmin;
+import io.coffer.rules.Checkout;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +29,24 @@ class JobCommandIT {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final Map<String, String> ROOT_KEY = Map.of(
             "COFFER_ROOT_ACCESS_KEY", StoreProcess.ACCESS_KEY, "COFFER_ROOT_SECRET_KEY", StoreProcess.SECRET_KEY);
+
+    /** The parts that only a cluster starts, or that need settings. */
+    private static final List<String> UNUSED_PARTS = List.of(
+            "metaserver/src/main/java/io/coffer/metaserver/background/ClusterBackground.java",
+            "gateway/src/main/java/io/coffer/gateway/access/federation/Federation.java",
+            "gateway/src/main/java/io/coffer/gateway/feature/acme/AcmeWatch.java",
+            "gateway/src/main/java/io/coffer/gateway/feature/alert/AlarmDelivery.java");
+
+    private static List<String> jobsOfUnusedParts() throws IOException {
+        List<String> jobs = new ArrayList<>();
+        for (String part : UNUSED_PARTS) {
+            Pattern.compile("JobKind\\.([A-Z_]+)\\b")
+                    .matcher(Files.readString(Checkout.directory().resolve(part)))
+                    .results()
+                    .forEach(kind -> jobs.add(JobKind.valueOf(kind.group(1)).label()));
+        }
+        return jobs;
+    }
 
     private static JsonNode job(StoreProcess process, String verb, String name) throws Exception {
         return CofferCommand.admin(process.admin().toString(), "job", verb, name);
@@ -49,17 +73,17 @@ class JobCommandIT {
                             .path("lastRun")
                             .asString("")
                             .isEmpty());
-            assertThat(CofferCommand.admin(process.admin().toString(), "job", "list")
-                            .valueStream())
+            JsonNode jobs = CofferCommand.admin(process.admin().toString(), "job", "list");
+            assertThat(jobs)
+                    .extracting(job -> job.path("name").asString(""))
+                    .containsExactlyInAnyOrderElementsOf(Arrays.stream(JobKind.values())
+                            .filter(JobKind::isReported)
+                            .map(JobKind::label)
+                            .toList());
+            assertThat(jobs)
                     .filteredOn(job -> job.path("state").asString("").equals("INACTIVE"))
                     .extracting(job -> job.path("name").asString(""))
-                    .containsExactly(
-                            "acme-watch",
-                            "alarm-delivery",
-                            "directory-sync",
-                            "group-membership",
-                            "group-splits",
-                            "node-watch");
+                    .hasSameElementsAs(jobsOfUnusedParts());
             assertThat(InProcessAdmin.run(ROOT_KEY, "--admin", process.admin().toString(), "job", "list"))
                     .contains("EXPECTED END")
                     .containsPattern("(?m)^lifecycle +(IDLE|RUNNING) +[^- ]");

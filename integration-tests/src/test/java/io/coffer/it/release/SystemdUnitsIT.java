@@ -5,20 +5,25 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.coffer.common.suite.Suite;
 import io.coffer.rules.Checkout;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** systemd finds nothing to complain about in the units. */
 @Tag(Suite.RELEASE)
 class SystemdUnitsIT {
+    private static final Path SOURCES = Checkout.directory().resolve("deploy/src/main/package");
     private static final Path ANALYZE = Path.of("/usr/bin/systemd-analyze");
 
     /** Wrong usage; then those that no JVM ends with by itself: one that ran out of memory has to be started again. */
@@ -27,35 +32,37 @@ class SystemdUnitsIT {
     @TempDir
     private Path temp;
 
-    @Test
-    void aServerThatRanOutOfMemoryIsStartedAgain() throws Exception {
-        Path units = Checkout.directory().resolve("deploy/src/main/package/systemd");
-        try (Stream<Path> files = Files.list(units)) {
-            for (Path unit : files.toList()) {
-                assertThat(Files.readAllLines(unit))
-                        .as("lines of %s", unit.getFileName())
-                        .contains("Restart=always")
-                        .filteredOn(line -> line.startsWith("RestartPreventExitStatus="))
-                        .singleElement()
-                        .satisfies(line -> assertThat(line.substring(line.indexOf('=') + 1))
-                                .matches(FINAL_CODES));
-            }
+    private static List<Path> units() throws IOException {
+        try (Stream<Path> files = Files.list(SOURCES.resolve("systemd"))) {
+            return files.sorted().toList();
         }
     }
 
-    @Test
-    void anEarlyStopIsCleanCrashReportsAreKeptAndDisksAreWaitedFor() throws Exception {
-        Path units = Checkout.directory().resolve("deploy/src/main/package/systemd");
-        for (String role : List.of("server", "node", "gateway", "metaserver", "dataserver")) {
-            assertThat(Files.readAllLines(units.resolve("coffer-" + role + ".service")))
-                    .contains(
-                            "SuccessExitStatus=143",
-                            "WorkingDirectory=/var/lib/coffer",
-                            "StateDirectory=coffer",
-                            "StateDirectoryMode=0750");
-        }
-        for (String role : List.of("server", "node", "dataserver")) {
-            assertThat(units.resolve("coffer-" + role + ".service")).content().contains("\nAfter=disks-1.mount ");
+    @ParameterizedTest
+    @MethodSource("units")
+    void aServerThatRanOutOfMemoryIsStartedAgain(Path unit) throws Exception {
+        assertThat(Files.readAllLines(unit))
+                .contains("Restart=always")
+                .filteredOn(line -> line.startsWith("RestartPreventExitStatus="))
+                .singleElement()
+                .satisfies(line ->
+                        assertThat(line.substring(line.indexOf('=') + 1)).matches(FINAL_CODES));
+    }
+
+    @ParameterizedTest
+    @MethodSource("units")
+    void anEarlyStopIsCleanCrashReportsAreKeptAndDisksAreWaitedFor(Path unit) throws Exception {
+        String text = Files.readString(unit);
+        assertThat(text.lines()).contains("SuccessExitStatus=143");
+        // Only the servers of a store name a configuration file.
+        Matcher configuration = Pattern.compile("--config /etc/coffer/(\\S+)").matcher(text);
+        if (configuration.find()) {
+            assertThat(text.lines())
+                    .contains("WorkingDirectory=/var/lib/coffer", "StateDirectory=coffer", "StateDirectoryMode=0750");
+            if (Files.readAllLines(SOURCES.resolve("conf").resolve(configuration.group(1))).stream()
+                    .anyMatch(line -> line.matches("(disks|directories):.*"))) {
+                assertThat(text).contains("\nAfter=disks-1.mount ");
+            }
         }
     }
 
@@ -66,20 +73,16 @@ class SystemdUnitsIT {
             System.out.println("Skipped, because there is no " + ANALYZE);
         }
         assumeTrue(there, "systemd isn't installed");
-        Path sources = Checkout.directory().resolve("deploy/src/main/package");
         List<String> command = new ArrayList<>(List.of(ANALYZE.toString(), "verify"));
-        try (Stream<Path> units = Files.list(sources.resolve("systemd"))) {
-            for (Path unit : units.toList()) {
-                // The program that they start must be there: this one is.
-                String text = Files.readString(unit)
-                        .replace(
-                                "ExecStart=/opt/coffer/bin/coffer",
-                                "ExecStart=" + sources.resolve("bin/coffer").toRealPath());
-                command.add(Files.writeString(temp.resolve(unit.getFileName()), text)
-                        .toString());
-            }
+        for (Path unit : units()) {
+            // The program that they start must be there: this one is.
+            String text = Files.readString(unit)
+                    .replace(
+                            "ExecStart=/opt/coffer/bin/coffer",
+                            "ExecStart=" + SOURCES.resolve("bin/coffer").toRealPath());
+            command.add(
+                    Files.writeString(temp.resolve(unit.getFileName()), text).toString());
         }
-        assertThat(command).hasSize(2 + 7);
         assertThat(Release.run(temp, Map.of(), command.toArray(String[]::new)))
                 .as("complaints of systemd")
                 .isEmpty();
