@@ -264,7 +264,7 @@ final class DataServerTest {
         try {
             ClusterMap map = ClusterMap.of(40, List.of(), List.of(), List.of());
             Supplier<ClusterMap> maps = server.obeying(() -> map);
-            assertThat(CompletableFuture.supplyAsync(maps).get(20, TimeUnit.SECONDS))
+            assertThat(CompletableFuture.supplyAsync(maps).get(1, TimeUnit.MINUTES))
                     .isEqualTo(map);
         } finally {
             answering.countDown();

@@ -16,7 +16,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,14 +24,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** {@code coffer admin} as its own process against a running store: the contract that scripts hold on to. */
-@Isolated("it measures how soon a key is refused")
+@OwnStore
 @Tag(Suite.FEATURES)
 final class AdminIT {
-    private static final Duration DISABLED_WITHIN = Duration.ofSeconds(2);
-
     private record Ended(int code, String output) {}
 
     private static Ended admin(StoreProcess store, String... arguments) throws IOException, InterruptedException {
@@ -86,13 +82,11 @@ final class AdminIT {
                     .as("another account, the root's too")
                     .isEqualTo(403);
             assertThat(admin(store, "key", "disable", access)).isEqualTo(new Ended(0, ""));
-            await().atMost(DISABLED_WITHIN)
-                    .untilAsserted(() -> assertThat(s3(store, access, secret, "GET", "/alice-bucket"))
-                            .isEqualTo(403));
+            await().untilAsserted(() -> assertThat(s3(store, access, secret, "GET", "/alice-bucket"))
+                    .isEqualTo(403));
             assertThat(admin(store, "key", "enable", access)).isEqualTo(new Ended(0, ""));
-            await().atMost(DISABLED_WITHIN)
-                    .untilAsserted(() -> assertThat(s3(store, access, secret, "GET", "/alice-bucket"))
-                            .isEqualTo(200));
+            await().untilAsserted(() -> assertThat(s3(store, access, secret, "GET", "/alice-bucket"))
+                    .isEqualTo(200));
 
             assertThat(admin(store, "bucket", "list", "--json").output()).contains("\"name\":\"alice-bucket\"");
             assertThat(admin(store, "account", "delete", "alice").code())

@@ -73,7 +73,7 @@ class LocalMetadataClientTest {
                         new CommandBatcher.Completions(Runnable::run, Runnable::run)))) {
             raft.groups().forEach(members::add);
             for (GroupMembers.Member member : members.all()) {
-                member.group().ready().get(10, TimeUnit.SECONDS);
+                member.group().ready().get(1, TimeUnit.MINUTES);
             }
             use.of(new LocalMetadataClient(
                     members,

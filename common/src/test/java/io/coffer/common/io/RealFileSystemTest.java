@@ -155,7 +155,7 @@ class RealFileSystemTest extends FileSystemContract {
         Process flock = new ProcessBuilder(
                         "flock", "--nonblock", directory.resolve("lock").toString(), "true")
                 .start();
-        assertThat(flock.waitFor(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(flock.waitFor(1, TimeUnit.MINUTES)).isTrue();
         return flock.exitValue() == 0;
     }
 

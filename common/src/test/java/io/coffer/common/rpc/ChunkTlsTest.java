@@ -89,8 +89,8 @@ final class ChunkTlsTest {
                 .channel();
         client.writeAndFlush(Unpooled.copiedBuffer(new byte[] {1}));
         try {
-            answered.get(10, TimeUnit.SECONDS);
-            return served.get(10, TimeUnit.SECONDS);
+            answered.get(1, TimeUnit.MINUTES);
+            return served.get(1, TimeUnit.MINUTES);
         } finally {
             client.close().sync();
             listening.close().sync();

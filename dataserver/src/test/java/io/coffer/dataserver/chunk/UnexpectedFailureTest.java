@@ -41,7 +41,7 @@ final class UnexpectedFailureTest {
     }
 
     private static void assertFails(Future<?> waiting) {
-        assertThatThrownBy(() -> waiting.get(20, TimeUnit.SECONDS)).hasCauseInstanceOf(ChunkException.class);
+        assertThatThrownBy(() -> waiting.get(1, TimeUnit.MINUTES)).hasCauseInstanceOf(ChunkException.class);
     }
 
     @Test

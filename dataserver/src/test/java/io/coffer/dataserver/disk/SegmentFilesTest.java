@@ -50,7 +50,7 @@ final class SegmentFilesTest {
                 Future<Boolean> reader = threads.submit(() -> segment.pin(1));
                 opening.await();
                 Future<Boolean> evicting = threads.submit(segment::closeIfIdle);
-                assertThat(evicting.get(20, TimeUnit.SECONDS)).isFalse();
+                assertThat(evicting.get(1, TimeUnit.MINUTES)).isFalse();
                 goOn.countDown();
                 assertThat(reader.get()).isTrue();
             } finally {

@@ -51,7 +51,7 @@ final class DiskThreadsTest {
             for (DiskQueue queue : List.of(threads.reading(DISK), threads.writing(DISK), threads.asking(DISK))) {
                 Look look = new Look();
                 queue.add(look);
-                assertThat(look.virtual.get(10, TimeUnit.SECONDS)).isFalse();
+                assertThat(look.virtual.get(1, TimeUnit.MINUTES)).isFalse();
             }
             assertThat(threads.reading(DISK)).isSameAs(threads.reading(DISK)).isNotSameAs(threads.writing(DISK));
         }

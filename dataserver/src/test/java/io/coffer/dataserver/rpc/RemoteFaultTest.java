@@ -2,6 +2,7 @@ package io.coffer.dataserver.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.chunk.ChunkAddress;
@@ -9,6 +10,7 @@ import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkWriter;
+import io.coffer.common.chunk.remote.ChunkClientOptions;
 import io.coffer.common.io.fault.Attempt;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
@@ -128,7 +130,9 @@ final class RemoteFaultTest {
         CountDownLatch thaw = new CountDownLatch(1);
         AtomicBoolean frozen = new AtomicBoolean();
         put(store.store, store.address(1), OpenStore.bytes(1, 1000));
-        try (Wire wire = Wire.to(store.store, null);
+        Duration minute = Duration.ofMinutes(1);
+        ChunkClientOptions patient = new ChunkClientOptions(minute, minute, minute, 1, 1, false);
+        try (Wire wire = Wire.to(store.store, null, patient, ChunkServerOptions.DEFAULT);
                 Relay relay = new Relay(wire.server.address(), (number, toServer, frame) -> {
                     if (frozen.get()) {
                         awaitLatch(thaw);
@@ -139,14 +143,19 @@ final class RemoteFaultTest {
             ChunkStore chunks = wire.chunks();
             assertThat(read(chunks, store.address(1), 1000)).isEqualTo(OpenStore.bytes(1, 1000));
             frozen.set(true);
-            long start = System.nanoTime();
-            assertThat(failureOf(() -> read(chunks, store.address(1), 1000))).isEqualTo(ChunkError.UNAVAILABLE);
-            assertThat(millisSince(start)).isBetween(1000L, 4000L);
+            assertThatThrownBy(() -> read(chunks, store.address(1), 1000))
+                    .isInstanceOfSatisfying(
+                            ChunkException.class, e -> assertThat(e.error()).isEqualTo(ChunkError.UNAVAILABLE))
+                    .hasMessageContaining("nothing was heard for 2000 ms");
             for (int i = 0; i < 20; i++) {
-                long again = System.nanoTime();
-                assertThat(failureOf(() -> read(chunks, store.address(1), 1000)))
-                        .isEqualTo(ChunkError.UNAVAILABLE);
-                assertThat(millisSince(again)).isLessThan(500);
+                // Any wait of an interrupted thread would end with another message.
+                Thread.currentThread().interrupt();
+                Throwable refusal = catchThrowable(() -> read(chunks, store.address(1), 1000));
+                assertThat(Thread.interrupted()).isTrue();
+                assertThat(refusal)
+                        .isInstanceOfSatisfying(
+                                ChunkException.class, e -> assertThat(e.error()).isEqualTo(ChunkError.UNAVAILABLE))
+                        .hasMessageContaining("can't be reached");
             }
             frozen.set(false);
             thaw.countDown();
@@ -172,10 +181,6 @@ final class RemoteFaultTest {
                                 assertThat(read(chunks, store.address(1), 1000)).isEqualTo(OpenStore.bytes(1, 1000)));
             }
         }
-    }
-
-    private static long millisSince(long nanos) {
-        return (System.nanoTime() - nanos) / 1_000_000;
     }
 
     private static void awaitLatch(CountDownLatch latch) {

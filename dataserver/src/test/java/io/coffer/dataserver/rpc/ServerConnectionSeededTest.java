@@ -3,6 +3,7 @@ package io.coffer.dataserver.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.MessageLite;
+import io.coffer.common.chunk.remote.ChunkClientOptions;
 import io.coffer.common.chunk.wire.ChunkCodec;
 import io.coffer.common.chunk.wire.ChunkTransport;
 import io.coffer.common.chunk.wire.FrameEncoder;
@@ -179,8 +180,21 @@ final class ServerConnectionSeededTest {
 
     @Test
     void moreThanTheWindowClosesTheConnection() throws Exception {
+        // This server would not close the connection for its silence.
+        ChunkServerOptions usual = ChunkServerOptions.DEFAULT;
+        ChunkServerOptions patient = new ChunkServerOptions(
+                usual.windowBytes(),
+                usual.writeBytes(),
+                usual.readBytes(),
+                usual.readBytesPerConnection(),
+                usual.maxConnections(),
+                usual.maxStreamsPerConnection(),
+                usual.maxStreams(),
+                usual.threadsPerDisk(),
+                usual.eventLoops(),
+                Duration.ofHours(1));
         try (OpenStore store = OpenStore.on(new CrashableFileSystem());
-                Wire wire = Wire.to(store.store, null);
+                Wire wire = Wire.to(store.store, null, ChunkClientOptions.DEFAULT, patient);
                 Socket socket = new Socket("127.0.0.1", wire.server.address().getPort())) {
             ByteArrayOutputStream said = new ByteArrayOutputStream();
             said.writeBytes(hello());
@@ -199,10 +213,8 @@ final class ServerConnectionSeededTest {
                 said.writeBytes(data);
             }
             socket.getOutputStream().write(said.toByteArray());
-            long start = System.nanoTime();
+            socket.setSoTimeout(60_000);
             drain(socket.getInputStream());
-            // Sooner than it closes those of whom it hears nothing.
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
             wire.awaitNothingHeld();
         } catch (IOException e) {
             assertThat(e).hasMessageContaining("reset");

@@ -28,7 +28,7 @@ final class MetaserverMeteringTest {
                             .size())
                     .isOne();
 
-            await().atMost(Duration.ofSeconds(20))
+            await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> assertThat(admin.list(Map.of("from", "2h"), "usage", "report")
                                     .findPath("bytesOut")
                                     .toString())

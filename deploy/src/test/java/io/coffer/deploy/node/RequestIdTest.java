@@ -11,9 +11,9 @@ import io.coffer.common.suite.Suite;
 import io.coffer.common.trace.Work;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,7 +66,7 @@ class RequestIdTest {
             assertThat(file.body()).hasSize(300_000);
             assertFollowed(lines, id(file), "GET /bucket/key (GetObject): 200, 0 bytes in", "told where extent");
             String missing = id(cluster.request("GET", "/bucket/none", new byte[0]));
-            await().atMost(10, TimeUnit.SECONDS)
+            await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(() ->
                             assertThat(lines.of(missing, "gateway")).anyMatch(line -> line.contains("404 NoSuchKey")));
             assertThat(lines.of(missing, "dataserver")).isEmpty();
@@ -82,7 +82,7 @@ class RequestIdTest {
 
     /** A line may come a moment behind the answer. */
     private static void assertFollowed(Lines lines, String request, String gateway, String dataserver) {
-        await().atMost(10, TimeUnit.SECONDS).untilAsserted(() -> {
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
             assertThat(lines.of(request, "gateway")).anyMatch(line -> line.startsWith(gateway));
             assertThat(lines.of(request, "metaserver")).anyMatch(line -> line.endsWith(" us"));
             assertThat(lines.of(request, "dataserver")).anyMatch(line -> line.startsWith(dataserver));

@@ -9,8 +9,8 @@ import io.coffer.deploy.node.TraceCollector.Received;
 import io.coffer.gateway.core.http.Header;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +35,7 @@ class TraceTest {
                     new byte[100_000],
                     new Header("traceparent", "00-" + TRACE + '-' + CLIENT + "-01"));
             assertThat(put.statusCode()).isEqualTo(200);
-            await().atMost(20, TimeUnit.SECONDS).untilAsserted(() -> {
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
                 List<Received> spans = collector.of(TRACE);
                 Received s3 = only(spans, "S3 PutObject", SERVER);
                 assertThat(s3.parent()).isEqualTo(CLIENT);
@@ -64,7 +64,7 @@ class TraceTest {
                                     new Header("traceparent", "00-" + other + '-' + CLIENT + "-01"))
                             .body())
                     .hasSize(100_000);
-            await().atMost(20, TimeUnit.SECONDS).untilAsserted(() -> {
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
                 List<Received> spans = collector.of(other);
                 Received read = only(spans, "read chunk", CALL);
                 assertThat(read.parent())

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;
-import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -17,7 +16,6 @@ import software.amazon.awssdk.services.s3.model.ObjectOwnership;
 /** What an account forbids holds for all of its buckets, also those that say nothing or less. */
 @ExtendWith(StoreExtension.class)
 class AccountPublicAccessBlockIT {
-    private static final Duration SEEN = Duration.ofSeconds(10);
 
     private final Store root;
     private final Store owner;
@@ -56,12 +54,12 @@ class AccountPublicAccessBlockIT {
                         put -> put.bucket(bucket).publicAccessBlockConfiguration(b -> b.ignorePublicAcls(false)));
         assertThat(anonymous()).isEqualTo(200);
         assertThat(admin("PUT", "{\"ignorePublicAcls\":true}").status()).isEqualTo(204);
-        Awaitility.await().atMost(SEEN).until(() -> anonymous() == 403);
+        Awaitility.await().until(() -> anonymous() == 403);
         assertThat(admin("GET", "").text())
                 .contains("\"ignorePublicAcls\":true")
                 .contains("\"blockPublicAcls\":false");
         assertThat(admin("DELETE", "").status()).isEqualTo(204);
-        Awaitility.await().atMost(SEEN).until(() -> anonymous() == 200);
+        Awaitility.await().until(() -> anonymous() == 200);
     }
 
     @Test

@@ -19,7 +19,7 @@ import software.amazon.awssdk.services.s3.model.ObjectLockMode;
 /** {@code DELETE ?force_delete=true}. */
 @ExtendWith(StoreExtension.class)
 class ForceDeleteBucketIT {
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration SOON = Duration.ofMinutes(1);
 
     private final Store store;
 

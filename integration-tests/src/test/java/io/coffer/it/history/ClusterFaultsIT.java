@@ -26,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 @OwnCluster
 @Tag(Suite.CLUSTER)
 class ClusterFaultsIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final int DATASERVERS = 4;
 
@@ -98,7 +97,7 @@ class ClusterFaultsIT {
 
     private void judge() throws Exception {
         history.stop();
-        history.judge(PATIENCE, () -> cluster.adminStatus(0));
+        history.judge(() -> cluster.adminStatus(0));
     }
 
     @Test

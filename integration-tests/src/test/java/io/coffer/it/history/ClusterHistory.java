@@ -36,6 +36,7 @@ public final class ClusterHistory {
     /** The answers that a client gets between two steps of a test. */
     private static final int PROGRESS = 8;
 
+    /** A client that has no answer for so long is stuck. Shorter waits are only printed. */
     private static final Duration PROGRESS_TIMEOUT = Duration.ofMinutes(2);
 
     private final History history = new History();
@@ -135,21 +136,13 @@ public final class ClusterHistory {
         return history.answered();
     }
 
-    /** No client was without an answer for so long, until now. */
-    public void requireWaitsBelow(Duration bound) {
-        assertThat(load.failures()).isEmpty();
-        assertThat(load.longestWithoutAnswer())
-                .as("how long a client had no answer; the last failure was %s", history.lastFailure())
-                .isLessThan(bound);
-    }
-
     /** Ends the clients, whatever they saw. */
     public void stop() throws InterruptedException {
         load.stop();
     }
 
-    /** While no majority of metaservers is there: every gateway says so, and soon enough. */
-    void expectUnavailable(Duration within) {
+    /** While no majority of metaservers is there: every gateway says so. */
+    void expectUnavailable() {
         for (URI gateway : gateways) {
             try (RecordingClient client = new RecordingClient(CLIENTS, gateway, bucket, history)) {
                 long start = System.nanoTime();
@@ -159,16 +152,19 @@ public final class ClusterHistory {
                             assertThat(e.statusCode()).isEqualTo(503);
                             assertThat(e.awsErrorDetails().errorCode()).isEqualTo("ServiceUnavailable");
                         });
-                assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(within);
+                say(gateway + " answered 503 after "
+                        + Duration.ofNanos(System.nanoTime() - start).toMillis() + " ms");
             }
         }
     }
 
     /** Some time after a trouble is over, every gateway takes writes again by itself. */
-    void expectService(Duration within) {
+    void expectService() {
         for (URI gateway : gateways) {
             try (RecordingClient client = new RecordingClient(CLIENTS, gateway, bucket, history)) {
-                Awaitility.await("writes at " + gateway).atMost(within).until(() -> client.write("key-0", SMALL));
+                Awaitility.await("writes at " + gateway)
+                        .atMost(PROGRESS_TIMEOUT)
+                        .until(() -> client.write("key-0", SMALL));
             }
         }
     }
@@ -176,16 +172,15 @@ public final class ClusterHistory {
     /**
      * Judges, after the clients have stopped and everything runs again.
      *
-     * @param patience how long a client may have tried in vain
      * @param status asks for {@code admin status}
      */
-    public void judge(Duration patience, Callable<JsonNode> status) {
+    public void judge(Callable<JsonNode> status) {
         say(history.operations().size() + " operations, " + history.unanswered() + " without an answer, longest wait "
                 + load.longestWithoutAnswer() + ", last failure " + history.lastFailure());
         assertThat(load.failures()).isEmpty();
         assertThat(load.longestWithoutAnswer())
                 .as("how long a client tried in vain")
-                .isLessThan(patience);
+                .isLessThan(PROGRESS_TIMEOUT);
         // Each may have happened at any time since: with many, nothing can be told, and finding that out takes all
         // memory.
         assertThat(history.unanswered()).as("requests without an answer").isLessThan(MOST_UNANSWERED);

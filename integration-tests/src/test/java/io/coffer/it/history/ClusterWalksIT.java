@@ -31,7 +31,6 @@ import tools.jackson.databind.JsonNode;
 @OwnCluster
 @Tag(Suite.CLUSTER)
 class ClusterWalksIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration SOON = Duration.ofMinutes(2);
 
     /** Nodes are given up soon, so that the test needn't wait. */
@@ -84,7 +83,7 @@ class ClusterWalksIT {
             } finally {
                 history.stop();
             }
-            history.judge(PATIENCE, () -> cluster.adminStatus(0));
+            history.judge(() -> cluster.adminStatus(0));
             restartEverything();
             assertThat(cluster.admin(0, "node", "list").toString())
                     .contains("dataserver-4", "dataserver-5", "metaserver-4")

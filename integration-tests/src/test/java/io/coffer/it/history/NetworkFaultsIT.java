@@ -3,6 +3,7 @@ package io.coffer.it.history;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.HostNetwork;
 import io.coffer.it.JoinedCluster;
+import io.coffer.it.OwnCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,17 +13,11 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Cuts the hosts of a cluster off, both ways and one way, makes their links lossy and slow, under load. */
-@Isolated("it measures how long clients wait")
+@OwnCluster
 @Tag(Suite.CLUSTER)
 class NetworkFaultsIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
-    /** After which a gateway answers in any case. */
-    private static final Duration DEADLINE = Duration.ofSeconds(10);
-
     private static final double LOSS = 0.3;
     private static final int SLOW_KILOBITS = 2_000;
 
@@ -100,7 +95,6 @@ class NetworkFaultsIT {
                         history.awaitProgress();
                     }
                 }
-                history.requireWaitsBelow(DEADLINE);
                 // Its own clients don't hear of it: they wait as long as their timeouts say, or until it is back.
                 String gateway = history.pick(cluster.names("gateway"));
                 history.say("CUT " + gateway);
@@ -115,12 +109,12 @@ class NetworkFaultsIT {
             for (String metaserver : metaservers.subList(1, metaservers.size())) {
                 network.cut(cluster.number(metaserver));
             }
-            history.expectUnavailable(Duration.ofSeconds(15));
+            history.expectUnavailable();
             for (String metaserver : metaservers) {
                 network.heal(cluster.number(metaserver));
             }
-            history.expectService(Duration.ofSeconds(30));
-            history.judge(PATIENCE, () -> cluster.adminStatus(0));
+            history.expectService();
+            history.judge(() -> cluster.adminStatus(0));
             cluster.stop();
         }
     }

@@ -140,7 +140,7 @@ class SitesIT {
             } finally {
                 history.stop();
             }
-            history.judge(Duration.ofMinutes(2), () -> cluster.adminStatus(0));
+            history.judge(() -> cluster.adminStatus(0));
             for (Policy policy : POLICIES) {
                 verify(policy);
             }

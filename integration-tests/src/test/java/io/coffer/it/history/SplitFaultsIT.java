@@ -7,6 +7,7 @@ import io.coffer.common.suite.LiveFiles;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.HostNetwork;
 import io.coffer.it.JoinedCluster;
+import io.coffer.it.OwnCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,14 +19,13 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Histories stay linearizable while metaservers are killed, frozen or cut off, first during the pauses of splits and then while the groups move. Two
  * metaservers have wrong clocks.
  */
-@Isolated("it measures how long clients wait")
+@OwnCluster
 @Tag(Suite.CLUSTER)
 class SplitFaultsIT {
     private static final String BUCKET = "splitfaultsit";
@@ -66,7 +66,7 @@ class SplitFaultsIT {
                 history.stop();
             }
             assertThat(partitions(cluster)).hasSize(Trouble.values().length + 1);
-            history.judge(Duration.ofSeconds(30), () -> cluster.adminStatus(0));
+            history.judge(() -> cluster.adminStatus(0));
             cluster.stop();
         }
     }

@@ -45,7 +45,6 @@ class RollingUpgradeIT {
     private static final int GROUPS = 4;
 
     private static final String DIFFERS = "coffer_metadata_differs";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration SOON = Duration.ofMinutes(2);
 
     private static final Map<String, String> OF_GATEWAYS = Map.of(
@@ -104,7 +103,7 @@ class RollingUpgradeIT {
             } finally {
                 history.stop();
             }
-            history.judge(PATIENCE, () -> cluster.adminStatus(0));
+            history.judge(() -> cluster.adminStatus(0));
             written.forEach((made, expected) -> assertThat(made.read(stores)).isEqualTo(expected));
 
             cluster.stop();

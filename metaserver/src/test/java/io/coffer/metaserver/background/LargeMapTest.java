@@ -29,6 +29,7 @@ import io.coffer.common.metadata.remote.MetadataGrpcLimits;
 import io.coffer.common.metadata.split.Fork;
 import io.coffer.common.metadata.split.LayoutCommand;
 import io.coffer.common.metadata.split.SplitStatus;
+import io.coffer.common.suite.ProcessorTime;
 import io.coffer.common.suite.Suite;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.consensus.GroupSpec;
@@ -40,6 +41,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -52,8 +54,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The system group's work for 14,000 groups on 500 metaservers. It prints the figures of docs/deploy/sizing.md, and fails for times only if they
- * have become quadratic in the number of groups.
+ * The system group's work for 14,000 groups on 500 metaservers. It prints the figures of docs/deploy/sizing.md, and fails if
+ * some work costs hundreds of times as much as encoding the map, which is linear in the number of groups.
  */
 @Tag(Suite.STORAGE)
 final class LargeMapTest {
@@ -70,10 +72,12 @@ final class LargeMapTest {
 
     private final MemoryMetadata metadata = cluster.metadata;
     private final Map<NodeId, List<MemberStatus>> hosted = new HashMap<>();
+    private long encodingNanos;
 
     @Test
     void nothingTakesQuadraticTimeOrOutgrowsAMessage() throws Exception {
         fill();
+        encodingNanos = ProcessorTime.of(5, _ -> metadata.map().toMessage().toByteArray());
         GroupMembership membership = new GroupMembership(
                 cluster.calls(),
                 cluster.groups,
@@ -83,18 +87,18 @@ final class LargeMapTest {
                 Duration.ofMinutes(1));
         measure(
                 "a round of group-membership",
-                20_000,
+                1000,
                 _ -> assertThat(membership.run()).isEqualTo(Step.Progress.DONE));
-        measure("its plan", 5000, _ -> assertThat(plan()).isEmpty());
-        measure("a change of one group", 1000, i -> {
+        measure("its plan", 250, _ -> assertThat(plan()).isEmpty());
+        measure("a change of one group", 50, i -> {
             metadata.tell(new NodeCommand.SetGroupLoad(group(i), new GroupLoad(LOAD.bytes() + 1, 0)));
             metadata.map();
         });
-        measure("CreateBucket", 5000, i -> create("bucket-" + i));
+        measure("CreateBucket", 250, i -> create("bucket-" + i));
         metadata.tell(new NodeCommand.SetNodeDraining(node(0), true));
         measure(
                 "the plan of a drain",
-                5000,
+                250,
                 _ -> assertThat(plan())
                         .filteredOn(group -> group.move() != null)
                         .hasSize(5 * GROUPS / SERVERS));
@@ -177,7 +181,7 @@ final class LargeMapTest {
                                 14))
                         .toList());
         metadata.given().unopenedBucket(huge);
-        measure("a split of a bucket that is in every group", 5000, i -> {
+        measure("a split of a bucket that is in every group", 250, i -> {
             Fork fork = metadata.tell(new LayoutCommand.BeginSplit(group(i))).cutting(huge.id(), key(i) + "x");
             assertThat(metadata.tell(new LayoutCommand.FinishSplit(fork, List.of(node(1)))))
                     .isEqualTo(SplitStatus.FINISHED);
@@ -185,7 +189,7 @@ final class LargeMapTest {
         report("its layout", huge.toMessage().getSerializedSize(), MetadataGrpcLimits.ANSWER_BYTES);
     }
 
-    private static void recallAHugeQuota() throws Exception {
+    private void recallAHugeQuota() throws Exception {
         Quantity used = new Quantity(70L << 40, 70_000_000);
         List<LedgerEntry> ledger = IntStream.range(0, GROUPS)
                 .mapToObj(i -> new LedgerEntry(group(i), used, new Allowance(used, Quantity.ZERO, used), 1))
@@ -199,24 +203,24 @@ final class LargeMapTest {
                 true,
                 ledger);
         QuotaCommand.RequestGrant recall = new QuotaCommand.RequestGrant(1, ledger, group(0), used);
-        measure("the recall of a quota from every group", 2000, _ -> Ledgers.grant(quota, recall));
+        measure("the recall of a quota from every group", 100, _ -> Ledgers.grant(quota, recall));
         report("its ledger", quota.toMessage().getSerializedSize(), MetadataGrpcLimits.REQUEST_BYTES);
     }
 
-    private interface Attempt {
-        void run(int number) throws Exception;
-    }
-
-    /** Takes the fastest of some runs, because other tests share the machine. */
-    private static void measure(String what, long mostMillis, Attempt attempt) throws Exception {
-        double millis = Double.MAX_VALUE;
-        for (int i = 0; i < Suite.share(15); i++) {
+    /** Prints the time of the fastest run, and limits the processor time to that of so many encodings of the map. */
+    private void measure(String what, int mostEncodings, ProcessorTime.Work work) throws Exception {
+        LongSummaryStatistics nanos = new LongSummaryStatistics();
+        long cost = ProcessorTime.of(Suite.share(15), number -> {
             long start = System.nanoTime();
-            attempt.run(i);
-            millis = Math.min(millis, (System.nanoTime() - start) / 1e6);
-        }
-        System.out.printf("LargeMapTest: %s takes %.2f ms%n", what, millis);
-        assertThat(millis).as("the milliseconds of %s", what).isLessThan((double) mostMillis);
+            work.run(number);
+            nanos.accept(System.nanoTime() - start);
+        });
+        double encodings = (double) cost / encodingNanos;
+        System.out.printf(
+                "LargeMapTest: %s takes %.2f ms, and costs %.1f encodings%n", what, nanos.getMin() / 1e6, encodings);
+        assertThat(encodings)
+                .as("the cost of %s, in encodings of the map", what)
+                .isLessThan(mostEncodings);
     }
 
     private static void report(String what, int bytes, int limit) {

@@ -95,7 +95,7 @@ final class CheckpointTransferTest {
     private void fillAndPurge() throws Exception {
         ConsensusGroup leader = leading(nodes[0], DATA);
         for (int i = 0; i < 40; i++) {
-            leader.propose(batch("key-" + i, "etag-" + i, PAYLOAD)).get(10, TimeUnit.SECONDS);
+            leader.propose(batch("key-" + i, "etag-" + i, PAYLOAD)).get(1, TimeUnit.MINUTES);
         }
         nodes[0].checkpointAll();
     }

@@ -47,9 +47,6 @@ import org.slf4j.LoggerFactory;
 /** Three peers in one process, over gRPC on the loopback. */
 @Tag(Suite.CLUSTER)
 final class PeersTest {
-    /** Left to itself, Ratis has such leaders rest for ten seconds. */
-    private static final Duration BEFORE_RATIS_WOULD_STAND_AGAIN = Duration.ofSeconds(8);
-
     /** Nothing is kept for members that are away: they get a checkpoint. */
     private static final RaftSettings IMPATIENT = new RaftSettings(
             SETTINGS.electionTimeoutMin(),
@@ -165,7 +162,7 @@ final class PeersTest {
         int leader = leader();
         int follower = (leader + 1) % 3;
         await().atMost(PATIENCE).until(() -> group(follower).leader().isPresent());
-        assertThatThrownBy(() -> propose(group(follower), "a", "one").get(10, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> propose(group(follower), "a", "one").get(1, TimeUnit.MINUTES))
                 .cause()
                 .isInstanceOfSatisfying(MetadataUnavailableException.class, why -> {
                     assertThat(why.reason()).isEqualTo(MetadataUnavailableException.Reason.NOT_LEADER);
@@ -226,7 +223,7 @@ final class PeersTest {
         }
         stopping.join();
         start(back);
-        await().atMost(BEFORE_RATIS_WOULD_STAND_AGAIN).until(() -> group(leader).leads());
+        await().atMost(PATIENCE).until(() -> group(leader).leads());
     }
 
     /** Two peers whose logs no longer have what a third one needs first. Returns which leads. */
@@ -246,7 +243,7 @@ final class PeersTest {
     private int fill() throws Exception {
         int leader = leader();
         for (int i = 0; i < 40; i++) {
-            group(leader).propose(batch("key-" + i, "etag-" + i, 16 << 10)).get(10, TimeUnit.SECONDS);
+            group(leader).propose(batch("key-" + i, "etag-" + i, 16 << 10)).get(1, TimeUnit.MINUTES);
         }
         nodes[0].checkpointAll();
         nodes[1].checkpointAll();

@@ -45,6 +45,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(Suite.CLUSTER)
 @Tag(Suite.CI)
 final class StaleCopyTest {
+    /** The time in which a wrong copy gets its chance to appear. Its end fails no test. */
+    private static final Duration MOMENT = Duration.ofSeconds(2);
+
     @TempDir
     private Path temp;
 
@@ -409,7 +412,7 @@ final class StaleCopyTest {
 
     private static void awaitCopyForAMoment(CopySet copies) {
         try {
-            await().atMost(Duration.ofSeconds(2)).until(() -> hasCopy(copies));
+            await().atMost(MOMENT).until(() -> hasCopy(copies));
         } catch (ConditionTimeoutException e) {
             // There is none, as it should be.
         }

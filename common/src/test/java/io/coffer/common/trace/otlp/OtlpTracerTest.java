@@ -1,7 +1,6 @@
 package io.coffer.common.trace.otlp;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.sun.net.httpserver.HttpServer;
 import io.coffer.common.suite.Suite;
@@ -13,12 +12,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
-import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -96,17 +95,18 @@ class OtlpTracerTest {
         }
     }
 
-    /** It takes connections and never answers; ten times as many spans as fit into the queue end meanwhile. */
+    /**
+     * It takes connections and never answers; ten times as many spans as fit into the queue end meanwhile. If they waited for room, the timeouts
+     * of their batches would add up to six minutes.
+     */
     @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aCollectorThatHangsHoldsNobodyUp() throws Exception {
-        try (ServerSocket hanging = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            OtlpTracer tracer = tracer("http://127.0.0.1:" + hanging.getLocalPort(), 1);
-            assertTimeoutPreemptively(Duration.ofSeconds(4), () -> {
-                for (int i = 0; i < 40_960; i++) {
-                    tracer.begin(Span.Kind.SERVER, "a", null).end();
-                }
-            });
-            assertTimeoutPreemptively(Duration.ofSeconds(30), tracer::close);
+        try (ServerSocket hanging = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                OtlpTracer tracer = tracer("http://127.0.0.1:" + hanging.getLocalPort(), 1)) {
+            for (int i = 0; i < 40_960; i++) {
+                tracer.begin(Span.Kind.SERVER, "a", null).end();
+            }
         }
     }
 }

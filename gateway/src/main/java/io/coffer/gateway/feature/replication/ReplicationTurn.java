@@ -52,7 +52,9 @@ final class ReplicationTurn {
 
     private static final Duration POLL = Duration.ofMillis(20);
     private static final Duration SAVE = Duration.ofMillis(200);
-    private static final Duration RENEW = Duration.ofSeconds(2);
+
+    /** How often a turn checks that it is still wanted. A forked group waits for several such periods. */
+    static final Duration RENEW = Duration.ofSeconds(2);
 
     private final Parts parts;
     private final Turn turn;

@@ -396,7 +396,7 @@ final class S3ServiceTest {
         Thread first = Thread.startVirtualThread(() -> run(service, signed(mine(), "GET", "/mine/k")));
         await().until(() -> begun.getCount() == 1);
         Thread second = Thread.startVirtualThread(() -> run(service, signed(mine(), "GET", "/mine/k")));
-        assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(begun.await(1, TimeUnit.MINUTES)).isTrue();
         assertThat(service.metrics().value("coffer.s3.requests.available")).isEqualTo(1);
         assertThat(service.isShortOfDownloads()).isTrue();
         assertError(run(service, signed(mine(), "GET", "/mine/k")), RequestError.SLOW_DOWN);
@@ -422,7 +422,7 @@ final class S3ServiceTest {
             leave.await();
         });
         Thread first = Thread.startVirtualThread(() -> run(service, form));
-        assertThat(entered.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(entered.await(1, TimeUnit.MINUTES)).isTrue();
         assertThat(service.metrics().value("coffer.s3.requests.available")).isEqualTo(1);
         assertThat(run(service, signed(mine(), "GET", "/mine/k")).status()).isEqualTo(200);
         assertError(run(service, anonymous("POST", "/mine", "Content-Type", type)), RequestError.SLOW_DOWN);

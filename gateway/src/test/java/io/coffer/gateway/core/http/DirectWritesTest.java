@@ -163,7 +163,7 @@ class DirectWritesTest {
             // It holds none if the socket has left so little of the last piece that the rest was copied.
             await().during(Duration.ofMillis(500)).until(() -> pool.inUse() <= 1 && !failure.isDone());
             shortOfMemory.set(true);
-            assertThat(failure.get(10, TimeUnit.SECONDS)).hasMessage("the client is gone");
+            assertThat(failure.get(1, TimeUnit.MINUTES)).hasMessage("the client is gone");
             assertThatThrownBy(() -> client.socket().getInputStream().readAllBytes())
                     .hasMessageContaining("reset");
         }
@@ -178,9 +178,9 @@ class DirectWritesTest {
         try (RawClient client = server.connect()) {
             client.send(GET).readHead();
             client.socket().getInputStream().skipNBytes(4 << 20);
-            direct = opened.get(10, TimeUnit.SECONDS);
+            direct = opened.get(1, TimeUnit.MINUTES);
         }
-        assertThat(failure.get(10, TimeUnit.SECONDS)).hasMessage("the client is gone");
+        assertThat(failure.get(1, TimeUnit.MINUTES)).hasMessage("the client is gone");
         await().untilAsserted(() -> assertThatThrownBy(() -> direct.write(ByteBuffer.allocateDirect(1)))
                 .hasMessage("the connection is closed"));
     }

@@ -269,7 +269,7 @@ class HttpBodyTest {
                 RawClient client = server.connect()) {
             client.send(put(1000, "") + "x".repeat(sent));
             client.close();
-            assertThat(failure.get(5, TimeUnit.SECONDS))
+            assertThat(failure.get(1, TimeUnit.MINUTES))
                     .isInstanceOfSatisfying(
                             RequestBodyException.class,
                             e -> assertThat(e.reason()).isEqualTo(RequestBodyException.Reason.INCOMPLETE));

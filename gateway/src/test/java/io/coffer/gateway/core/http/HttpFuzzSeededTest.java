@@ -88,7 +88,6 @@ class HttpFuzzSeededTest {
             for (int round = 0; round < ROUNDS; round++) {
                 byte[] request = request(random);
                 try (RawClient client = server.connect()) {
-                    client.socket().setSoTimeout(5000);
                     int cut = random.nextInt(request.length + 1);
                     client.send(Arrays.copyOf(request, cut));
                     if (random.nextInt(4) > 0) {

@@ -228,7 +228,7 @@ class HttpResponseTest {
         try (RunningServer server = RunningServer.of(handler);
                 RawClient client = server.connect()) {
             assertThat(client.get("/").text()).isEqualTo("a");
-            assertThat(second.get(5, TimeUnit.SECONDS)).hasMessage("answered twice");
+            assertThat(second.get(1, TimeUnit.MINUTES)).hasMessage("answered twice");
             assertThat(client.get("/").text()).isEqualTo("a");
         }
     }
@@ -332,7 +332,7 @@ class HttpResponseTest {
             client.send("GET / HTTP/1.1\r\nHost: x\r\n\r\n");
             await().during(Duration.ofSeconds(1)).until(() -> !failure.isDone());
             isShort.set(true);
-            assertThat(failure.get(10, TimeUnit.SECONDS)).hasMessage("the client is gone");
+            assertThat(failure.get(1, TimeUnit.MINUTES)).hasMessage("the client is gone");
             assertThat(server.server().counters().timeouts.sum()).isEqualTo(1);
         }
     }
@@ -354,7 +354,7 @@ class HttpResponseTest {
                 client.send("GET / HTTP/1.1\r\nHost: x\r\n\r\n");
                 client.readByte();
             }
-            assertThat(failure.get(10, TimeUnit.SECONDS)).isInstanceOf(IOException.class);
+            assertThat(failure.get(1, TimeUnit.MINUTES)).isInstanceOf(IOException.class);
         }
     }
 

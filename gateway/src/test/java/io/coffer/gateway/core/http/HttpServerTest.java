@@ -43,7 +43,7 @@ class HttpServerTest {
                 RawClient client = server.connect()) {
             client.send("FROBNICATE /%2F//./x HTTP/1.0\r\nX-A:  b  c \t\r\nx-a:\r\nX-Latin: caf\u00e9\r\n\r\n")
                     .read();
-            RequestHead head = seen.get(5, TimeUnit.SECONDS).head();
+            RequestHead head = seen.get(1, TimeUnit.MINUTES).head();
             assertThat(head.method()).isEqualTo("FROBNICATE");
             assertThat(head.target()).isEqualTo("/%2F//./x");
             assertThat(head.minorVersion()).isZero();

@@ -43,7 +43,7 @@ class HttpShutdownTest {
             assertThat(response.text()).isEqualTo("done");
             assertThat(response.header("connection")).isEqualTo("close");
             assertThat(busy.atEnd()).isTrue();
-            assertThat(closed.get(5, TimeUnit.SECONDS)).isTrue();
+            assertThat(closed.get(1, TimeUnit.MINUTES)).isTrue();
         }
     }
 
@@ -80,7 +80,7 @@ class HttpShutdownTest {
             client.send("PUT / HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\n\r\n");
             await().until(() -> server.server().counters().requests.get() == 1);
             assertThat(server.server().close(Duration.ofMillis(100))).isFalse();
-            assertThat(failure.get(5, TimeUnit.SECONDS)).isInstanceOf(RequestBodyException.class);
+            assertThat(failure.get(20, TimeUnit.SECONDS)).isInstanceOf(RequestBodyException.class);
         }
     }
 }

@@ -65,7 +65,7 @@ class InboundBodyTest {
         body.checkTime(now, () -> true);
         assertThat(read).isNotDone();
         body.checkTime(now + LIMITS.idle().toNanos(), () -> false);
-        assertThatThrownBy(() -> read.get(10, TimeUnit.SECONDS)).hasRootCauseMessage("the client sent too slowly");
+        assertThatThrownBy(() -> read.get(1, TimeUnit.MINUTES)).hasRootCauseMessage("the client sent too slowly");
         body.close();
     }
 

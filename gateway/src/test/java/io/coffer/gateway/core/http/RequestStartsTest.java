@@ -40,7 +40,7 @@ final class RequestStartsTest {
                     }
                 })
                 .get();
-        assertThat(over.await(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(over.await(1, TimeUnit.MINUTES)).isTrue();
         assertThat(wakes).hasValue(1);
     }
 
@@ -53,7 +53,7 @@ final class RequestStartsTest {
                         starts.start(loop, over::countDown);
                     })
                     .get();
-            assertThat(over.await(20, TimeUnit.SECONDS)).isTrue();
+            assertThat(over.await(1, TimeUnit.MINUTES)).isTrue();
             assertThat(wakes).hasValue(round);
         }
     }

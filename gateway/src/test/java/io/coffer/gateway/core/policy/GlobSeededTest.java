@@ -2,10 +2,9 @@ package io.coffer.gateway.core.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.ProcessorTime;
 import io.coffer.common.suite.Seeds;
 import io.coffer.common.suite.Suite;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -120,16 +119,17 @@ final class GlobSeededTest {
                 "*aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa",
                 "aaaaaaaaaaaaaaaaaaaaaaaaa?aaaaaaaaaaaaaaaaaaaaaaaaaaaa"
             })
-    void aPatternMadeToGoBackTakesNoTime(String hostile) {
-        Glob glob = Glob.of("*" + hostile.repeat(10_000 / hostile.length()) + "b*");
+    void aPatternMadeToGoBackCostsFarLessThanGoingBack(String hostile) throws Exception {
+        String pattern = "*" + hostile.repeat(10_000 / hostile.length()) + "b*";
+        Glob glob = Glob.of(pattern);
         String text = "a".repeat(50_000);
-        // This thread's own work, however busy the machine is. Going back over the whole text takes minutes.
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        long start = threads.getCurrentThreadCpuTime();
-        for (int i = 0; i < 20; i++) {
-            assertThat(glob.matches(text)).isFalse();
-        }
-        assertThat(threads.getCurrentThreadCpuTime() - start).isLessThan(5_000_000_000L);
+        // Going back takes one step for each pair of a token and a character, as this does for a fiftieth of the
+        // tokens.
+        int[] someTokens = pattern.codePoints().limit(200).toArray();
+        long allPairs = 50
+                * ProcessorTime.of(3, _ -> fills(someTokens, text.codePoints().toArray()));
+        assertThat(ProcessorTime.of(20, _ -> assertThat(glob.matches(text)).isFalse()))
+                .isLessThan(allPairs / 8);
     }
 
     private static boolean tries(int[] pattern, int p, int[] text, int t) {

@@ -3,7 +3,6 @@ package io.coffer.gateway.feature.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Refusal;
@@ -24,6 +23,7 @@ import io.coffer.gateway.feature.replication.link.Peer;
 import io.coffer.gateway.feature.replication.transfer.SetAside;
 import io.coffer.gateway.store.remote.RemoteException;
 import io.coffer.metaserver.memory.Interceptor;
+import io.coffer.metaserver.state.change.BucketLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -37,6 +37,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The replication and the adoption of a bucket whose group is cut at the key {@code m}. */
@@ -142,12 +143,15 @@ class SplitReplicationTest {
         assertThat(destination.versions().keySet()).isEqualTo(source.versions().keySet());
     }
 
+    /** The time limit is below that after which a transfer counts as stalled. */
     @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void theParentGivesUpItsTransfersBeforeTheChildMayBegin() throws Exception {
         source.replicateTo(List.of(destination), 1);
         turn(PARENT);
         put(ENDLESS);
-        assertTimeoutPreemptively(Duration.ofSeconds(6), () -> turn(PARENT));
+        assertThat(turn(PARENT)).containsExactly(ENDLESS);
+        assertThat(ReplicationTurn.RENEW.multipliedBy(2)).isLessThan(BucketLog.HAND_OVER);
         assertThat(turn(PARENT)).isEmpty();
         assertThat(status().waiting()).isOne();
     }

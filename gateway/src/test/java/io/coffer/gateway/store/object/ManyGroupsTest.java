@@ -7,10 +7,10 @@ import io.coffer.common.id.PartitionId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.suite.ProcessorTime;
 import io.coffer.gateway.store.metadata.GroupRotation;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.metaserver.memory.Interceptor;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -64,16 +64,19 @@ final class ManyGroupsTest extends SplitFixture {
         Bucket whole = unversioned();
         split(whole, "m");
         write(whole, "a", 1, plain);
-        Bucket bucket = whole.withPartitions(IntStream.range(100_000, 200_000)
+        // Reading all partitions would cost a thousand times as much.
+        assertThat(costOfRouting(whole, 100_000)).isLessThan(50 * costOfRouting(whole, 100));
+    }
+
+    private long costOfRouting(Bucket whole, int partitions) throws Exception {
+        Bucket bucket = whole.withPartitions(IntStream.range(100_000, 100_000 + partitions)
                 .mapToObj(i -> new Partition(new PartitionId(i), "k" + i, "k" + (i + 1), new GroupId(i), 9))
                 .toList());
-
-        long start = System.nanoTime();
-        for (int i = 0; i < 200_000; i++) {
-            assertThat(MetadataService.indexOf(metadata.newest(bucket), "k100007x"))
-                    .isEqualTo(7);
-            assertThat(System.nanoTime() - start)
-                    .isLessThan(Duration.ofSeconds(10).toNanos());
-        }
+        return ProcessorTime.of(10, _ -> {
+            for (int i = 0; i < 1000; i++) {
+                assertThat(MetadataService.indexOf(metadata.newest(bucket), "k100007x"))
+                        .isEqualTo(7);
+            }
+        });
     }
 }

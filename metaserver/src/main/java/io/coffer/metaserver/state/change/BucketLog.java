@@ -32,7 +32,7 @@ public final class BucketLog {
     private static final Duration TRIM_PERIOD = Duration.ofSeconds(30);
 
     /** Longer than a turn of a consumer goes on without a look at its log. */
-    private static final Duration HAND_OVER = Duration.ofSeconds(6);
+    public static final Duration HAND_OVER = Duration.ofSeconds(6);
 
     /** The bytes that an entry is charged beside its message. */
     private static final int ENTRY_OVERHEAD = 40;

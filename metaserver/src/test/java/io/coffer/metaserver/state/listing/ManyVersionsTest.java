@@ -24,13 +24,20 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.PerfContext;
+import org.rocksdb.PerfLevel;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 /**
- * A key with many versions, which is read, listed in the middle and emptied from either end in the time that few take: the medians of many
- * calls, with bounds that tell a seek from a scan, and nothing else, on a busy machine. {@code -Dversions=1000000} measures.
+ * A key with many versions is read, listed in the middle and emptied from either end without a scan of its versions. The work of a call is the
+ * number of keys that RocksDB compares for it. The times are only printed; {@code -Dversions=1000000} measures them for a larger key.
  */
 @NullMarked
 @Tag(Suite.STORAGE)
@@ -38,10 +45,12 @@ class ManyVersionsTest {
     private static final int VERSIONS = Integer.getInteger("versions", 30_000);
     private static final int BATCH = 1000;
 
-    /** A scan of all versions takes some 10 ms or more, a seek some 10 µs. */
-    private static final long BOUND_MICROS = 2000;
+    /** A seek compares some dozens of keys, and a scan at least one for each version. */
+    private static final long FEW_COMPARISONS = 3000;
 
-    private static final long FIRST_PAGE_BOUND_MICROS = 200_000;
+    /** It only gives access to RocksDB's counters, which belong to the thread and cover all databases. */
+    @AutoClose
+    private RocksDB counters;
 
     @TempDir
     Path directory;
@@ -50,17 +59,38 @@ class ManyVersionsTest {
         void run() throws RefusedException;
     }
 
-    private static long medianMicros(String what, int times, Call call) throws RefusedException {
+    @BeforeEach
+    void count(@TempDir Path other) throws RocksDBException {
+        counters = RocksDB.open(other.toString());
+        counters.setPerfLevel(PerfLevel.ENABLE_COUNT);
+    }
+
+    @AfterEach
+    void stopCounting() {
+        counters.setPerfLevel(PerfLevel.DISABLE);
+    }
+
+    private long comparisons(Call call) throws RefusedException {
+        PerfContext context = counters.getPerfContext();
+        context.reset();
+        call.run();
+        assertThat(context.getUserKeyComparisonCount()).isPositive();
+        return context.getUserKeyComparisonCount();
+    }
+
+    private long medianComparisons(String what, int times, Call call) throws RefusedException {
         long[] micros = new long[times];
+        long[] counts = new long[times];
         for (int i = 0; i < times; i++) {
             long start = System.nanoTime();
-            call.run();
+            counts[i] = comparisons(call);
             micros[i] = (System.nanoTime() - start) / 1000;
         }
         Arrays.sort(micros);
-        System.out.println("ManyVersionsTest: " + what + ": median " + micros[times / 2] + " us, longest "
-                + micros[times - 1] + " us");
-        return micros[times / 2];
+        Arrays.sort(counts);
+        System.out.println("ManyVersionsTest: " + what + ": median " + counts[times / 2] + " comparisons and "
+                + micros[times / 2] + " us, longest " + micros[times - 1] + " us");
+        return counts[times / 2];
     }
 
     private static VersionsPage page(TestGroup group, @Nullable VersionSelector after, int limit)
@@ -88,9 +118,9 @@ class ManyVersionsTest {
                 delete(group, versions.subList(first, first + BATCH));
             }
             check(group, middle);
-            long marker = medianMicros(
+            long marker = medianComparisons(
                     "a delete marker", 50, () -> group.tell(TestGroup.delete("key", null, Versioning.ENABLED)));
-            assertThat(marker).isLessThan(BOUND_MICROS);
+            assertThat(marker).isLessThan(FEW_COMPARISONS);
         }
     }
 
@@ -99,41 +129,39 @@ class ManyVersionsTest {
                 .version();
     }
 
-    /** The median delete of those in the batch, each in a command of its own, tells of the batch's end too. */
-    private static void delete(TestGroup group, List<VersionId> versions) throws RefusedException {
+    private void delete(TestGroup group, List<VersionId> versions) throws RefusedException {
         List<DeleteTarget> targets = versions.stream()
                 .map(version -> TestGroup.target("key", new VersionSelector.Exact(version)))
                 .toList();
-        long start = System.nanoTime();
-        group.tell(new ObjectCommand.DeleteObjects(PARTITION, targets, Versioning.ENABLED, OWNER));
-        long each = (System.nanoTime() - start) / 1000 / targets.size();
-        assertThat(each).as("microseconds of a delete").isLessThan(BOUND_MICROS);
+        long all = comparisons(
+                () -> group.tell(new ObjectCommand.DeleteObjects(PARTITION, targets, Versioning.ENABLED, OWNER)));
+        assertThat(all / targets.size()).as("the comparisons of a delete").isLessThan(FEW_COMPARISONS);
     }
 
     private void check(TestGroup group, VersionSelector middle) throws RefusedException {
-        assertThat(medianMicros("the latest", 100, () -> group.get("key"))).isLessThan(BOUND_MICROS);
-        assertThat(medianMicros("one by its id", 100, () -> group.get("key", middle, Window.NONE)))
-                .isLessThan(BOUND_MICROS);
-        assertThat(medianMicros("a page of ten in the middle", 100, () -> page(group, middle, 10)))
-                .isLessThan(BOUND_MICROS);
+        assertThat(medianComparisons("the latest", 100, () -> group.get("key"))).isLessThan(FEW_COMPARISONS);
+        assertThat(medianComparisons("one by its id", 100, () -> group.get("key", middle, Window.NONE)))
+                .isLessThan(FEW_COMPARISONS);
+        assertThat(medianComparisons("a page of ten in the middle", 100, () -> page(group, middle, 10)))
+                .isLessThan(FEW_COMPARISONS);
         // Whoever begins at the beginning steps over what was deleted lately there, until RocksDB has cleared it away.
-        assertThat(medianMicros("the first page of ten", 20, () -> page(group, null, 10)))
-                .isLessThan(FIRST_PAGE_BOUND_MICROS);
-        assertThat(medianMicros(
+        assertThat(medianComparisons("the first page of ten", 20, () -> page(group, null, 10)))
+                .isLessThan(10L * VERSIONS);
+        assertThat(medianComparisons(
                         "a page of objects",
                         100,
                         () -> group.ask(new ObjectQuery.ListObjects(PARTITION, "", "", "", 10))))
-                .isLessThan(BOUND_MICROS);
-        assertThat(medianMicros("one version more", 100, () -> put(group, Versioning.ENABLED)))
-                .isLessThan(BOUND_MICROS);
+                .isLessThan(FEW_COMPARISONS);
+        assertThat(medianComparisons("one version more", 100, () -> put(group, Versioning.ENABLED)))
+                .isLessThan(FEW_COMPARISONS);
         VersionsPage first = page(group, null, 1);
         ObjectVersion latest =
                 ((Reply.Entry.Item<ObjectVersion>) first.entries().getFirst()).value();
         assertThat(latest.latest()).isTrue();
-        assertThat(medianMicros("delete of the newest", 100, () -> {
+        assertThat(medianComparisons("delete of the newest", 100, () -> {
                     VersionId newest = group.get("key").version().version();
                     group.tell(TestGroup.delete("key", new VersionSelector.Exact(newest), Versioning.ENABLED));
                 }))
-                .isLessThan(BOUND_MICROS);
+                .isLessThan(FEW_COMPARISONS);
     }
 }
