@@ -46,6 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
@@ -55,7 +56,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The system group's work for 14,000 groups on 500 metaservers. It prints the figures of docs/deploy/sizing.md, and fails if
- * some work costs hundreds of times as much as encoding the map, which is linear in the number of groups.
+ * some work costs vastly more than encoding the map, which is linear in the number of groups.
  */
 @Tag(Suite.STORAGE)
 final class LargeMapTest {
@@ -78,33 +79,36 @@ final class LargeMapTest {
     void nothingTakesQuadraticTimeOrOutgrowsAMessage() throws Exception {
         fill();
         encodingNanos = ProcessorTime.of(5, _ -> metadata.map().toMessage().toByteArray());
-        GroupMembership membership = new GroupMembership(
-                cluster.calls(),
-                cluster.groups,
-                Host::new,
-                map -> new GroupPlan(map, 0, List.of("replica-3")),
-                movers,
-                Duration.ofMinutes(1));
-        measure(
-                "a round of group-membership",
-                1000,
-                _ -> assertThat(membership.run()).isEqualTo(Step.Progress.DONE));
-        measure("its plan", 250, _ -> assertThat(plan()).isEmpty());
+        measureRound("a round of group-membership", movers);
+        // Only the work of this thread counts as a cost.
+        measureRound("that round on one thread", Runnable::run);
+        measure("its plan", 100, _ -> assertThat(plan()).isEmpty());
         measure("a change of one group", 50, i -> {
             metadata.tell(new NodeCommand.SetGroupLoad(group(i), new GroupLoad(LOAD.bytes() + 1, 0)));
             metadata.map();
         });
-        measure("CreateBucket", 250, i -> create("bucket-" + i));
+        measure("CreateBucket", 100, i -> create("bucket-" + i));
         metadata.tell(new NodeCommand.SetNodeDraining(node(0), true));
         measure(
                 "the plan of a drain",
-                250,
+                100,
                 _ -> assertThat(plan())
                         .filteredOn(group -> group.move() != null)
                         .hasSize(5 * GROUPS / SERVERS));
         splitAHugeBucket();
         recallAHugeQuota();
         report("the map", metadata.map().toMessage().getSerializedSize(), MetadataGrpcLimits.ANSWER_BYTES);
+    }
+
+    private void measureRound(String what, Executor executor) throws Exception {
+        GroupMembership membership = new GroupMembership(
+                cluster.calls(),
+                cluster.groups,
+                Host::new,
+                map -> new GroupPlan(map, 0, List.of("replica-3")),
+                executor,
+                Duration.ofMinutes(1));
+        measure(what, 500, _ -> assertThat(membership.run()).isEqualTo(Step.Progress.DONE));
     }
 
     private void fill() {
@@ -181,7 +185,7 @@ final class LargeMapTest {
                                 14))
                         .toList());
         metadata.given().unopenedBucket(huge);
-        measure("a split of a bucket that is in every group", 250, i -> {
+        measure("a split of a bucket that is in every group", 100, i -> {
             Fork fork = metadata.tell(new LayoutCommand.BeginSplit(group(i))).cutting(huge.id(), key(i) + "x");
             assertThat(metadata.tell(new LayoutCommand.FinishSplit(fork, List.of(node(1)))))
                     .isEqualTo(SplitStatus.FINISHED);
