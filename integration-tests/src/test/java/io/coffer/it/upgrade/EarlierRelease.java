@@ -18,9 +18,12 @@ final class EarlierRelease {
     /** Cluster version 5. */
     static final String SECOND = "873e989003f9c87ba9e49e34259b3633ddaf30d2";
 
+    /** Cluster version 6. */
+    static final String THIRD = "334e1ea969071c3ea3eca656e294419af0d36872";
+
     private static final Duration BUILD = Duration.ofMinutes(15);
 
-    /** Its sources are not to be judged again. */
+    /** Its sources are not to be judged again, and no test needs the console, which Ant would build. */
     private static final List<String> MAVEN = List.of(
             "./mvnw",
             "-q",
@@ -29,6 +32,7 @@ final class EarlierRelease {
             "-Dcoffer.skipTestCompile=true",
             "-Derrorprone.flags=-XepDisableAllChecks",
             "-Denforcer.skip=true",
+            "-Dmaven.antrun.skip=true",
             "-pl",
             "deploy",
             "-am",

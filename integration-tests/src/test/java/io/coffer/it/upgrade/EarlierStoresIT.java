@@ -9,12 +9,15 @@ import io.coffer.it.AdminInterface;
 import io.coffer.it.CofferCommand;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
+import io.coffer.it.event.Webhook;
 import io.coffer.it.store.Store;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,9 +36,10 @@ import tools.jackson.databind.JsonNode;
 @Tag(Suite.UPGRADE)
 @Tag(Suite.QUICK)
 class EarlierStoresIT {
-    private static final Map<String, String> ENVIRONMENT = Map.of("COFFER_ENCRYPTION_CUSTOMER_KEYS", "always");
-
+    private final Map<String, String> environment = new HashMap<>(Map.of("COFFER_ENCRYPTION_CUSTOMER_KEYS", "always"));
+    private final List<Path> disks = new ArrayList<>();
     private final Map<OneOfEach, SortedMap<String, String>> written = new LinkedHashMap<>();
+    private final List<DataOfVersion6> later = new ArrayList<>();
 
     @TempDir
     private Path directory;
@@ -44,6 +49,43 @@ class EarlierStoresIT {
 
     private interface Work {
         void run(StoreProcess process, Store store) throws Exception;
+    }
+
+    @BeforeEach
+    void nameTwoDisks() {
+        disks.addAll(List.of(directory.resolve("a"), directory.resolve("b")));
+    }
+
+    /** The third release comes back in the end, which it can as long as the cluster version is its own. */
+    @Test
+    void aStoreOfTheThirdReleaseOpens() throws Exception {
+        Path third = EarlierRelease.program(EarlierRelease.THIRD);
+        disks.add(directory.resolve("c"));
+        environment.put("COFFER_STORAGE_PACK_AFTER", "1s");
+        try (StoreProcess other = StoreProcess.start(List.of(scratch.resolve("remote")));
+                Store remote = client(other);
+                Webhook webhook = new Webhook()) {
+            webhook.answer(503);
+            serve(third, (process, store) -> {
+                DataOfVersion6 data = new DataOfVersion6(store);
+                data.addPacks();
+                data.addRemote(remote);
+                data.addEvent(webhook.url());
+                later.add(data);
+                // The last of this is in its log alone.
+                write(store);
+                process.kill();
+            });
+            webhook.answer(200);
+            serve(CofferCommand.program(), (process, store) -> {
+                assertThat(webhook.awaitEvents(1)).containsExactly("ObjectCreated:Put announced");
+                writeAndStop(process, store);
+            });
+            serve(
+                    third,
+                    (process, _) ->
+                            assertThat(process.stop()).as(process.output()).isZero());
+        }
     }
 
     @Test
@@ -117,17 +159,22 @@ class EarlierStoresIT {
 
     /** Starts a release, and reads everything back before the work begins. */
     private void serve(Path program, Work work) throws Exception {
-        List<Path> disks = List.of(directory.resolve("a"), directory.resolve("b"));
-        try (StoreProcess process = StoreProcess.start(program, disks, ENVIRONMENT);
-                Store store =
-                        new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY)) {
+        try (StoreProcess process = StoreProcess.start(program, disks, environment);
+                Store store = client(process)) {
             written.forEach(
                     (made, expected) -> assertThat(made.read(List.of(store))).isEqualTo(expected));
+            for (DataOfVersion6 data : later) {
+                data.check(store);
+            }
             work.run(process, store);
             assertThat(process.output().lines())
                     .filteredOn(line -> line.contains(" ERROR "))
                     .isEmpty();
         }
+    }
+
+    private static Store client(StoreProcess process) {
+        return new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
     }
 
     private void write(Store store) {

@@ -28,11 +28,12 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The walk of docs/operate/upgrade.md under load: this release takes the place of the first one, process by process, then the first one comes back,
+ * The walk of docs/operate/upgrade.md under load: this release takes the place of an earlier one, process by process, then that one comes back,
  * and then this one again, and the upgrade is finished. Stock clients behind a load balancer never have to repeat a request.
  */
 @OwnCluster
@@ -40,9 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
 class RollingUpgradeIT {
     /** With {@code -Dcoffer.processes=true} each is a process of the system, which takes several times as long. */
     private static final boolean SEPARATE = Boolean.getBoolean("coffer.processes");
-
-    /** Of metadata: the system's and three for buckets. */
-    private static final int GROUPS = 4;
 
     private static final String DIFFERS = "coffer_metadata_differs";
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -56,8 +54,11 @@ class RollingUpgradeIT {
     private final List<Store> stores = new ArrayList<>();
     private final Map<OneOfEach, SortedMap<String, String>> written = new LinkedHashMap<>();
 
+    /** The number of metadata groups. A cluster begins with the system group and three for buckets. */
+    private int groups = 4;
+
     /**
-     * The first release runs in this JVM, and its watch of the cluster map may throw while a process stops. Awaitility would take that for the
+     * An earlier release runs in this JVM, and its watch of the cluster map may throw while a process stops. Awaitility would take that for the
      * failure of whichever test is waiting at that moment.
      */
     @BeforeAll
@@ -70,12 +71,17 @@ class RollingUpgradeIT {
         Awaitility.catchUncaughtExceptionsByDefault();
     }
 
-    @Test
-    void eachReleaseTakesThePlaceOfTheOther(@TempDir Path directory) throws Exception {
-        JoinedCluster.Launcher first = launcher(EarlierRelease.program(EarlierRelease.FIRST));
+    /** The first release is the farthest from this one, and the last release has the most kinds of data. */
+    @ParameterizedTest
+    @CsvSource({
+        EarlierRelease.FIRST + ", " + KnownVersions.FIRST,
+        EarlierRelease.THIRD + ", " + KnownVersions.DISK_FAULTS
+    })
+    void eachReleaseTakesThePlaceOfTheOther(String commit, int version, @TempDir Path directory) throws Exception {
+        JoinedCluster.Launcher earlier = launcher(EarlierRelease.program(commit));
         JoinedCluster.Launcher current = launcher(CofferCommand.program());
         Map<String, Map<String, String>> variables = Map.of("gateway-1", OF_GATEWAYS, "gateway-2", OF_GATEWAYS);
-        try (JoinedCluster cluster = JoinedCluster.start(directory, new LoopbackHosts(), first, variables, 3, 3, 2)) {
+        try (JoinedCluster cluster = JoinedCluster.start(directory, new LoopbackHosts(), earlier, variables, 3, 3, 2)) {
             for (int i = 0; i < cluster.gateways().size(); i++) {
                 try (Store store = new Store(
                         cluster.gateways().get(i),
@@ -86,12 +92,19 @@ class RollingUpgradeIT {
                 }
             }
             awaitWhole(cluster);
+            List<DataOfVersion6> later = new ArrayList<>();
+            if (version >= KnownVersions.DISK_FAULTS) {
+                DataOfVersion6 data = new DataOfVersion6(stores.getFirst());
+                data.addSplit();
+                groups++;
+                later.add(data);
+            }
             ClusterHistory history = ClusterHistory.startLight("RollingUpgradeIT", cluster.gateways());
             try (LoadBalancer balancer = new LoadBalancer(cluster.gateways(), cluster.adminInterfaces())) {
                 Awaitility.await().atMost(SOON).until(balancer::usesAllGateways);
                 try (WriteOnceLoad load = new WriteOnceLoad(balancer.address(), "write-once", new Random())) {
-                    Walk walk = new Walk(cluster, balancer, history, load);
-                    walk.thereAndBackAndThere(first, current);
+                    Walk walk = new Walk(version, cluster, balancer, history, load);
+                    walk.thereAndBackAndThere(earlier, current);
                     walk.finish();
                     history.stop();
                     load.stop();
@@ -105,9 +118,12 @@ class RollingUpgradeIT {
             }
             history.judge(() -> cluster.adminStatus(0));
             written.forEach((made, expected) -> assertThat(made.read(stores)).isEqualTo(expected));
+            for (DataOfVersion6 data : later) {
+                data.check(stores.getLast());
+            }
 
             cluster.stop();
-            // Each member has applied other parts of the logs with the rules of the first release.
+            // Each member has applied other parts of the logs with the rules of the earlier release.
             for (String name : cluster.names("metaserver")) {
                 assertThat(ReplayedLogs.requireSameRows(directory.resolve(name + "/data/meta/raft"), directory))
                         .contains(
@@ -137,10 +153,10 @@ class RollingUpgradeIT {
     }
 
     /** Every group of metadata has three members that follow, and every volume its copies. */
-    private static void awaitWhole(JoinedCluster cluster) {
+    private void awaitWhole(JoinedCluster cluster) {
         eventually(() -> {
             assertThat(cluster.adminStatus(0).path("redundancy").asString()).isEqualTo("WHOLE");
-            assertThat(cluster.adminList(0, "metaservers")).hasSize(GROUPS).allSatisfy(group -> {
+            assertThat(cluster.adminList(0, "metaservers")).hasSize(groups).allSatisfy(group -> {
                 assertThat(group.path("members")).hasSize(3);
                 assertThat(group.path("behind")).isEmpty();
             });
@@ -148,12 +164,19 @@ class RollingUpgradeIT {
     }
 
     private final class Walk {
+        private final int earlierVersion;
         private final JoinedCluster cluster;
         private final LoadBalancer balancer;
         private final ClusterHistory history;
         private final WriteOnceLoad load;
 
-        Walk(JoinedCluster cluster, LoadBalancer balancer, ClusterHistory history, WriteOnceLoad load) {
+        Walk(
+                int earlierVersion,
+                JoinedCluster cluster,
+                LoadBalancer balancer,
+                ClusterHistory history,
+                WriteOnceLoad load) {
+            this.earlierVersion = earlierVersion;
             this.cluster = cluster;
             this.balancer = balancer;
             this.history = history;
@@ -161,21 +184,23 @@ class RollingUpgradeIT {
         }
 
         /** One process of each role at a time. The first metaserver leads the system group: it comes last twice, and then first. */
-        void thereAndBackAndThere(JoinedCluster.Launcher first, JoinedCluster.Launcher current) throws Exception {
+        void thereAndBackAndThere(JoinedCluster.Launcher earlier, JoinedCluster.Launcher current) throws Exception {
             replace(current, "metaserver-3", "dataserver-1", "gateway-1");
             writeWhileAllLead("one new metaserver, and a gateway of each release");
             replace(current, "metaserver-2", "dataserver-2", "gateway-2");
-            assertThatThrownBy(() -> cluster.admin(0, "upgrade", "finish"))
-                    .hasMessageContaining("knows version 1 alone");
+            if (earlierVersion == KnownVersions.FIRST) {
+                assertThatThrownBy(() -> cluster.admin(0, "upgrade", "finish"))
+                        .hasMessageContaining("knows version 1 alone");
+            }
             replace(current, "metaserver-1", "dataserver-3");
             eventually(() -> assertThat(
                             cluster.admin(0, "status").path("redundancy").asString())
                     .isEqualTo("WHOLE"));
 
-            replace(first, "metaserver-3", "dataserver-1", "gateway-1");
-            replace(first, "metaserver-2", "dataserver-2", "gateway-2");
+            replace(earlier, "metaserver-3", "dataserver-1", "gateway-1");
+            replace(earlier, "metaserver-2", "dataserver-2", "gateway-2");
             writeWhileAllLead("one new metaserver, and old gateways");
-            replace(first, "metaserver-1", "dataserver-3");
+            replace(earlier, "metaserver-1", "dataserver-3");
 
             replace(current, "metaserver-1", "dataserver-1");
             replace(current, "metaserver-2", "dataserver-2", "gateway-1");
@@ -186,7 +211,7 @@ class RollingUpgradeIT {
         /** A leader that has just taken over refuses to finish until it has heard every node, so the commands may be repeated. */
         void finish() throws Exception {
             assertThat(cluster.admin(0, "upgrade", "status").path("version").asInt())
-                    .isEqualTo(KnownVersions.FIRST);
+                    .isEqualTo(earlierVersion);
             eventually(() -> assertThat(cluster.admin(0, "upgrade", "finish")
                             .path("finished")
                             .asBoolean())
@@ -196,9 +221,9 @@ class RollingUpgradeIT {
                     .isTrue());
             for (String name : cluster.names("metaserver")) {
                 eventually(() -> assertThat(cluster.metric(name, "coffer_metadata_version"))
-                        .hasSize(GROUPS)
+                        .hasSize(groups)
                         .containsOnly((double) KnownVersions.OWN.newest()));
-                assertThat(cluster.metric(name, DIFFERS)).hasSize(GROUPS);
+                assertThat(cluster.metric(name, DIFFERS)).hasSize(groups);
             }
             history.say("finished");
         }
