@@ -150,10 +150,16 @@ final class Scene implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        // An interrupted run must still end its processes and unmount its disks.
+        boolean wasInterrupted = Thread.interrupted();
         try (store;
                 remote;
                 webhook) {
             journal.note("the run ends");
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 }
