@@ -34,7 +34,6 @@ import tools.jackson.databind.JsonNode;
 /** Single-process stores that earlier releases have written. Each start finds all data of the earlier starts. */
 @OwnStore
 @Tag(Suite.UPGRADE)
-@Tag(Suite.QUICK)
 class EarlierStoresIT {
     private final Map<String, String> environment = new HashMap<>(Map.of("COFFER_ENCRYPTION_CUSTOMER_KEYS", "always"));
     private final List<Path> disks = new ArrayList<>();

@@ -41,7 +41,6 @@ import software.amazon.awssdk.services.s3.model.UploadPartResponse;
  */
 final class OneOfEach {
     private static final int PART_BYTES = 5 << 20;
-    private static final int LARGE = 300_000;
     private static final String CUSTOMER_KEY =
             Base64.getEncoder().encodeToString("a key of the customer's, 32 byte".getBytes(StandardCharsets.UTF_8));
 
@@ -53,9 +52,16 @@ final class OneOfEach {
     private List<Store> gateways;
     private final String plain;
     private final String locked;
+    private final int large;
+
+    /** The number of bytes after which the content of an object repeats itself. */
+    private final int period;
+
     private int turn;
 
-    private OneOfEach(List<Store> gateways, String name) {
+    private OneOfEach(List<Store> gateways, String name, int large, int period) {
+        this.large = large;
+        this.period = period;
         this.gateways = gateways;
         this.plain = name + "-plain";
         this.locked = name + "-locked";
@@ -63,7 +69,20 @@ final class OneOfEach {
 
     /** @param name begins the names of the buckets */
     static OneOfEach write(List<Store> gateways, String name) {
-        OneOfEach made = new OneOfEach(gateways, name);
+        return write(new OneOfEach(gateways, name, 300_000, PART_BYTES));
+    }
+
+    /** The same with objects that take little space in an archive of the store. */
+    static OneOfEach writeCompactly(Store store, String name) {
+        return write(new OneOfEach(List.of(store), name, 70_000, 1009));
+    }
+
+    /** Reads the buckets that were written under a name. */
+    static SortedMap<String, String> read(Store store, String name) {
+        return new OneOfEach(List.of(store), name, 0, 0).read(List.of(store));
+    }
+
+    private static OneOfEach write(OneOfEach made) {
         made.s3().createBucket(create -> create.bucket(made.plain));
         made.s3().createBucket(create -> create.bucket(made.locked).objectLockEnabledForBucket(true));
         made.configure();
@@ -114,9 +133,12 @@ final class OneOfEach {
         return Tag.builder().key(key).value(value).build();
     }
 
-    private static byte[] bytes(int length) {
+    private byte[] bytes(int length) {
         byte[] bytes = new byte[length];
         new Random(length).nextBytes(bytes);
+        for (int i = period; i < length; i++) {
+            bytes[i] = bytes[i - period];
+        }
         return bytes;
     }
 
@@ -138,20 +160,20 @@ final class OneOfEach {
                 put -> put.contentType("text/plain")
                         .metadata(Map.of("colour", "blue"))
                         .tagging("kind=small&age=1"));
-        put(plain, "large", LARGE, put -> put.storageClass("STANDARD_IA"));
+        put(plain, "large", large, put -> put.storageClass("STANDARD_IA"));
         put(plain, "public/page", 200, put -> put.acl("public-read"));
         s3().copyObject(copy -> copy.sourceBucket(plain)
                 .sourceKey("large")
                 .destinationBucket(plain)
                 .destinationKey("copied"));
         long end = 0;
-        for (int length : new int[] {10, LARGE, 20}) {
+        for (int length : new int[] {10, large, 20}) {
             long offset = end;
             put(plain, "grown", length, put -> put.writeOffsetBytes(offset));
             end += length;
         }
         compose("composed", "small", "large");
-        put(plain, "before", LARGE, put -> {});
+        put(plain, "before", large, put -> {});
         s3().renameObject(rename -> rename.bucket(plain).key("renamed").renameSource("/" + plain + "/before"));
         put(plain, "gone", 100, put -> {});
         s3().deleteObjects(delete -> delete.bucket(plain).delete(names -> names.objects(name -> name.key("gone"))));
@@ -172,7 +194,7 @@ final class OneOfEach {
     }
 
     private void putEncrypted() {
-        for (int length : new int[] {100, LARGE}) {
+        for (int length : new int[] {100, large}) {
             put(plain, "sealed-" + length, length, put -> put.serverSideEncryption(ServerSideEncryption.AES256));
             put(plain, "kms-" + length, length, put -> put.serverSideEncryption(ServerSideEncryption.AWS_KMS));
             put(
@@ -193,7 +215,7 @@ final class OneOfEach {
                     .uploadId();
             List<CompletedPart> parts = new ArrayList<>();
             // Only a completion asks for the least size of a part.
-            for (int length : new int[] {key.equals("unfinished") ? 100 : PART_BYTES, LARGE}) {
+            for (int length : new int[] {key.equals("unfinished") ? 100 : PART_BYTES, large}) {
                 int number = 3 * parts.size() + 1;
                 UploadPartResponse stored = s3().uploadPart(
                                 part -> part.bucket(plain)
@@ -220,7 +242,7 @@ final class OneOfEach {
     private void putVersions() {
         Instant tomorrow = Instant.now().plus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS);
         put(locked, "versions", 100, put -> {});
-        put(locked, "versions", LARGE, put -> put.objectLockLegalHoldStatus(ObjectLockLegalHoldStatus.ON));
+        put(locked, "versions", large, put -> put.objectLockLegalHoldStatus(ObjectLockLegalHoldStatus.ON));
         put(
                 locked,
                 "versions",
