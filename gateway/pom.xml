@@ -21,6 +21,7 @@
     <!-- The npm packages to install: "include" adds the type checker and the linter, "omit" leaves them out. -->
     <console.checkers>include</console.checkers>
     <console.installed>${console.sources}/node_modules/.installed-${console.checkers}</console.installed>
+    <coffer.test.compiler>4</coffer.test.compiler>
   </properties>
 
   <dependencies>

@@ -166,6 +166,10 @@
       </resource>
     </resources>
     <plugins>
+      <!-- It notes the end of the class caches in the phase of Failsafe, and must run first. -->
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+      </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
@@ -193,7 +197,6 @@
       </activation>
       <build>
         <plugins>
-          <!-- The parent names this plugin, so it runs before Failsafe in the same phase. -->
           <plugin>
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>

@@ -26,6 +26,7 @@ import io.coffer.common.metadata.cluster.ClusterQuery.GetClusterId;
 import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.suite.LiveFiles;
+import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.command.BatchLimits;
 import io.coffer.metaserver.consensus.RaftSettings;
 import java.io.IOException;
@@ -36,9 +37,12 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Suite.CLUSTER)
+@Tag(Suite.CI)
 final class MetaServerTest {
     private static final WriteCondition IF_ABSENT = new WriteCondition(List.of(), List.of("*"));
 

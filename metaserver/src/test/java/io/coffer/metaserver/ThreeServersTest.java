@@ -7,15 +7,18 @@ import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.suite.LiveFiles;
+import io.coffer.common.suite.Suite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Suite.CLUSTER)
 final class ThreeServersTest {
     @TempDir
     Path directory;

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.suite.LiveFiles;
+import io.coffer.common.suite.Suite;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,12 +34,14 @@ import org.apache.ratis.thirdparty.io.grpc.Server;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A leader's offers to a member that has nothing. */
+@Tag(Suite.CLUSTER)
 final class CheckpointOffersTest {
     private static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(1, 2));
 
