@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Set;
@@ -56,15 +57,22 @@ public final class StoreClient implements AutoCloseable {
      *
      * @param sessionToken empty for a permanent key
      * @param trust the certificate authorities for HTTPS
+     * @param clock the time of signatures
      */
     public record Target(
-            URI address, String region, String accessKey, String secretKey, String sessionToken, Trust trust) {
+            URI address,
+            String region,
+            String accessKey,
+            String secretKey,
+            String sessionToken,
+            Trust trust,
+            InstantSource clock) {
         public Target withKey(String otherKey, String otherSecret) {
-            return new Target(address, region, otherKey, otherSecret, "", trust);
+            return new Target(address, region, otherKey, otherSecret, "", trust, clock);
         }
 
         public Target at(URI other) {
-            return new Target(other, region, accessKey, secretKey, sessionToken, trust);
+            return new Target(other, region, accessKey, secretKey, sessionToken, trust, clock);
         }
 
         @Override
@@ -197,7 +205,13 @@ public final class StoreClient implements AutoCloseable {
         }
         return answer(
                 exchange(signer.httpRequest(
-                        target.address(), method, path, query, all.build(), body, System.currentTimeMillis())),
+                        target.address(),
+                        method,
+                        path,
+                        query,
+                        all.build(),
+                        body,
+                        target.clock().millis())),
                 signer.equals(apiSigner));
     }
 

@@ -210,7 +210,7 @@ public final class Store implements AutoCloseable {
             if (key.path("description").asString("").equals(KEY_DESCRIPTION)
                     && Instant.parse(key.path("created").asString(""))
                             .plus(ABANDONED_AFTER)
-                            .isBefore(Instant.now())) {
+                            .isBefore(target.clock().instant())) {
                 madeKeys.add(key.path("accessKey").asString(""));
             }
         }

@@ -90,7 +90,11 @@ public final class DeclaredStart {
                 } else if (!file.isSettled(applied.value(), hashes)) {
                     RootCredentials root = KeyChecks.currentRoot(context.metadata(), key)
                             .orElseThrow(() -> new IOException("the root account has no key pair"));
-                    withStore(gateway, root, store -> run(file.plan(store, applied.value(), hashes), hashes, record));
+                    withStore(
+                            gateway,
+                            root,
+                            context.time(),
+                            store -> run(file.plan(store, applied.value(), hashes), hashes, record));
                 }
                 pending = null;
             } catch (IOException | RefusedException | MetadataUnavailableException e) {
@@ -123,9 +127,10 @@ public final class DeclaredStart {
         void with(Store store) throws IOException;
     }
 
-    private static void withStore(Gateway gateway, RootCredentials root, Work work) throws IOException {
-        try (HttpServer admin = listen(gateway.admin());
-                HttpServer s3 = listen(gateway.s3());
+    private static void withStore(Gateway gateway, RootCredentials root, InstantSource clock, Work work)
+            throws IOException {
+        try (HttpServer admin = listen(gateway.admin(), clock);
+                HttpServer s3 = listen(gateway.s3(), clock);
                 Store store = new Store(
                         new StoreClient.Target(
                                 Endpoints.uri(admin),
@@ -133,13 +138,14 @@ public final class DeclaredStart {
                                 root.accessKey(),
                                 root.secretKey(),
                                 "",
-                                Trust.SYSTEM),
+                                Trust.SYSTEM,
+                                clock),
                         Optional.of(Endpoints.uri(s3)))) {
             work.with(store);
         }
     }
 
-    private static HttpServer listen(ExchangeHandler handler) throws IOException {
+    private static HttpServer listen(ExchangeHandler handler, InstantSource clock) throws IOException {
         return new HttpServer(
                 new HttpServer.Settings(
                         "declared-state",
@@ -148,6 +154,6 @@ public final class DeclaredStart {
                         HttpLimits.DEFAULT),
                 handler,
                 HttpErrorRenderer.PLAIN_TEXT,
-                InstantSource.system());
+                clock);
     }
 }

@@ -48,6 +48,22 @@ final class DeclaredStartTest {
     Path directory;
 
     @Test
+    void theFileIsAppliedWhenTheClustersTimeIsNotThatOfTheHost() throws Exception {
+        Path file = Files.writeString(directory.resolve("state.yaml"), STATE.formatted(10, "first-secret"));
+        try (SmallCluster cluster = new SmallCluster(directory)) {
+            cluster.stop();
+            cluster.setClock(
+                    () -> System.currentTimeMillis() + Duration.ofHours(2).toMillis());
+            cluster.startMetaserver();
+            cluster.declare(file);
+            cluster.startOtherGateway("other", cluster.token("gateway")).close();
+            try (AdminClient admin = cluster.admin()) {
+                assertThat(objects(admin, "photos")).isEqualTo(10);
+            }
+        }
+    }
+
+    @Test
     void gatewaysWithoutTheRootKeyApplyEachItemOnce() throws Exception {
         Path file = Files.writeString(directory.resolve("state.yaml"), STATE.formatted(10, "first-secret"));
         try (SmallCluster cluster = new SmallCluster(directory);

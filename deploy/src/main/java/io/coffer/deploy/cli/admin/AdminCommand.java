@@ -302,7 +302,8 @@ public final class AdminCommand implements Callable<Integer> {
     StoreClient.Target target(String region) throws AdminFailure {
         URI address = address();
         AdminCredentials key = requireKey(address);
-        return new StoreClient.Target(address, region, key.accessKey(), key.secretKey(), key.sessionToken(), trust());
+        return new StoreClient.Target(
+                address, region, key.accessKey(), key.secretKey(), key.sessionToken(), trust(), InstantSource.system());
     }
 
     private AdminCredentials requireKey(URI address) throws AdminFailure {

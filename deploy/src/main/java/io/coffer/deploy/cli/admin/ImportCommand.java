@@ -8,6 +8,7 @@ import io.coffer.deploy.client.StoreClient;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +78,8 @@ final class ImportCommand extends Noun {
                     key.path("accessKey").asString(),
                     key.path("secretKey").asString(),
                     "",
-                    admin.trust());
+                    admin.trust(),
+                    InstantSource.system());
             String failure = run(exports, target, minioRoot, report);
             print(report);
             try {

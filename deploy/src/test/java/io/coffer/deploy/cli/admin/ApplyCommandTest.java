@@ -19,6 +19,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -201,8 +202,8 @@ final class ApplyCommandTest {
 
         Files.writeString(file, "buckets: [{name: first}]\nkeys: [{access-key: APP, secret: hush-of-app}]");
         try (CofferServer own = start("own", file.toString());
-                StoreClient client = new StoreClient(
-                        new StoreClient.Target(own.s3(), "us-east-1", "APP", "hush-of-app", "", Trust.SYSTEM))) {
+                StoreClient client = new StoreClient(new StoreClient.Target(
+                        own.s3(), "us-east-1", "APP", "hush-of-app", "", Trust.SYSTEM, InstantSource.system()))) {
             assertThat(client.bucket("GET", "first", "", new byte[0]).status()).isEqualTo(200);
         }
     }
@@ -214,7 +215,14 @@ final class ApplyCommandTest {
         Path file = Files.writeString(directory.resolve("state.yaml"), yaml.formatted(true));
 
         try (Store store = new Store(
-                new StoreClient.Target(server.admin(), "us-east-1", "ROOTKEY", "root-secret", "", Trust.SYSTEM),
+                new StoreClient.Target(
+                        server.admin(),
+                        "us-east-1",
+                        "ROOTKEY",
+                        "root-secret",
+                        "",
+                        Trust.SYSTEM,
+                        InstantSource.system()),
                 Optional.of(server.s3()))) {
             Plan plan = StateFile.read(file.toString(), Map.of()).plan(store, false, _ -> {});
             assertThat(plan.size()).isOne();
@@ -234,7 +242,14 @@ final class ApplyCommandTest {
                 """);
         List<JsonNode> seen = new ArrayList<>();
         try (Store store = new Store(
-                new StoreClient.Target(server.admin(), "us-east-1", "ROOTKEY", "root-secret", "", Trust.SYSTEM),
+                new StoreClient.Target(
+                        server.admin(),
+                        "us-east-1",
+                        "ROOTKEY",
+                        "root-secret",
+                        "",
+                        Trust.SYSTEM,
+                        InstantSource.system()),
                 Optional.of(server.s3()))) {
             StateFile.read(file.toString(), Map.of())
                     .plan(store, false, _ -> {})
@@ -253,8 +268,8 @@ final class ApplyCommandTest {
         String rules = """
                 <?xml version="1.1"?><LifecycleConfiguration><Rule><ID>theirs</ID><Filter><Prefix>&#1;</Prefix></Filter>\
                 <Status>Enabled</Status><Expiration><Days>9</Days></Expiration></Rule></LifecycleConfiguration>""";
-        try (StoreClient client = new StoreClient(
-                new StoreClient.Target(server.s3(), "us-east-1", "ROOTKEY", "root-secret", "", Trust.SYSTEM))) {
+        try (StoreClient client = new StoreClient(new StoreClient.Target(
+                server.s3(), "us-east-1", "ROOTKEY", "root-secret", "", Trust.SYSTEM, InstantSource.system()))) {
             assertThat(client.bucket("PUT", "odd-rules", "lifecycle", rules.getBytes(StandardCharsets.UTF_8))
                             .status())
                     .isEqualTo(200);
@@ -303,8 +318,8 @@ final class ApplyCommandTest {
     }
 
     private static String s3(String key, String secret, String bucket, String subresource) throws IOException {
-        try (StoreClient client =
-                new StoreClient(new StoreClient.Target(server.s3(), "us-east-1", key, secret, "", Trust.SYSTEM))) {
+        try (StoreClient client = new StoreClient(new StoreClient.Target(
+                server.s3(), "us-east-1", key, secret, "", Trust.SYSTEM, InstantSource.system()))) {
             return new String(
                     client.bucket("GET", bucket, subresource, new byte[0]).body(), StandardCharsets.UTF_8);
         }
