@@ -290,20 +290,20 @@ public record CofferLink(Site site, Bucket bucket, ReplicationDestination destin
                         .equals(withoutClass(ContentHeaders.ofReplica(theirs)))) {
             return "its metadata differ";
         }
-        if (!isEncryptionKept(here, there) || !isEncryptionKept(there, here)) {
+        if (!isEncryptionKept(here, there)) {
             return "its encryption differs";
         }
         return Comparison.ofChanges(
                 ours, theirs.tags(), theirs.lock(), site.metadata().idClock().millis());
     }
 
-    /** Only an encrypted original binds the other side, because the replica of an unencrypted one gets its bucket's default. */
-    private static boolean isEncryptionKept(ObjectVersion version, ObjectVersion other) {
-        Encryption wanted = version.attributes().encryption();
-        Encryption found = other.attributes().encryption();
-        return wanted == null
-                || version.provenance().isReplica()
-                || (found != null && found.method() == wanted.method());
+    /** The replica of an unencrypted version gets its bucket's default, so a replica here does not bind its own original. */
+    private static boolean isEncryptionKept(ObjectVersion here, ObjectVersion there) {
+        boolean cameFromThere =
+                here.provenance().isReplica() && !there.provenance().isReplica();
+        Encryption original = (cameFromThere ? there : here).attributes().encryption();
+        Encryption copy = (cameFromThere ? here : there).attributes().encryption();
+        return original == null || (copy != null && copy.method() == original.method());
     }
 
     private static Map<String, String> withoutClass(ObjectAttributes attributes) {
