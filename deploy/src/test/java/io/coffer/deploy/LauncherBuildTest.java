@@ -118,12 +118,13 @@ final class LauncherBuildTest {
     }
 
     @Test
-    void afterAFailedBuildTheOldProgramDoesNotRun() throws Exception {
+    void afterAFailedBuildTheOldProgramRunsOnlyOnRequest() throws Exception {
         write(SOURCE, "changed");
         maven("exit 1");
         Process failing = start(Map.of());
         assertThat(failing.getInputStream()).isEmpty();
         assertThat(failing.waitFor()).isEqualTo(1);
+        assertThat(output(start(Map.of("KEEP_COFFER_BUILD", "yes")))).isEqualTo("old\n");
 
         maven(BUILD);
         assertThat(output(start(Map.of()))).isEqualTo("new\n");
