@@ -53,7 +53,10 @@ public final class Seeds {
             try {
                 run.with(last);
             } catch (AssertionError | Exception e) {
-                throw new AssertionError("%s fails with -Dseed=%d: %s".formatted(name, last, reason(e)), e);
+                throw new AssertionError(
+                        "%s fails with -Dseed=%d%s: %s"
+                                .formatted(name, last, Suite.isThorough() ? " -Dcoffer.thorough=true" : "", reason(e)),
+                        e);
             }
         }
         System.out.printf("%s: %d seeds passed, the last one was %d%n", name, runs, last);

@@ -50,7 +50,12 @@ final class Answers {
         RawResponse answer = request.get();
         switch (judge(key, answer, change.stages().getLast().toString())) {
             case SUCCEEDED -> scene.model.succeeded(change);
-            case REFUSED -> scene.model.refused(change);
+            case REFUSED -> {
+                // The refusal may concern the second step of a rename.
+                if (change.stages().size() == 2) {
+                    scene.model.refused(change);
+                }
+            }
             case UNKNOWN -> Waits.pause(PAUSE_MILLIS);
         }
         return answer;

@@ -43,6 +43,7 @@ final class Checks {
         }
         scene.model.buckets.forEach(bucket -> Stored.abortUploads(bucket.site, bucket.name));
         awaitReplication();
+        scene.journal.note("check: replication is current");
         Observation observed = Observation.of(scene.model.buckets, false);
         scene.journal.note("check: read "
                 + observed.buckets().keySet().stream().flatMap(observed::in).count() + " versions");

@@ -77,7 +77,7 @@ final class Client implements AutoCloseable {
 
     private void put() {
         writable(_ -> true).ifPresent(key -> {
-            Version version = newVersion(key, Content.any(random));
+            Version version = newVersion(key, random.nextInt(16) == 0 ? Content.of(random, 0) : Content.any(random));
             List<String> headers = creation(key, version);
             answers.write(
                     key,
@@ -251,7 +251,11 @@ final class Client implements AutoCloseable {
 
     private void amend(
             Key key, Version version, UnaryOperator<Version> how, String method, String subresource, String document) {
-        key.amended.add(String.valueOf(version.id()));
+        if (key.twin()
+                .filter(twin -> twin.versions.stream().noneMatch(one -> one.serial() == version.serial()))
+                .isPresent()) {
+            key.amendedAlone.add(String.valueOf(version.id()));
+        }
         answers.amend(
                 key,
                 new Change().amend(key, version, how),
@@ -278,7 +282,7 @@ final class Client implements AutoCloseable {
     }
 
     private void get() {
-        withVersion(_ -> true, version -> !version.isMarker(), (key, version) -> {
+        withVersion(_ -> true, version -> !version.isMarker() && version.body().length() > 0, (key, version) -> {
             byte[] bytes = version.body().bytes();
             int first = random.nextInt(bytes.length);
             int end = random.nextInt(first, bytes.length) + 1;
@@ -383,7 +387,7 @@ final class Client implements AutoCloseable {
         if (!version.tag().isEmpty()) {
             headers.addAll(List.of("x-amz-tagging", Version.TAG + "=" + version.tag()));
         }
-        if (key.bucket.site == scene.store && random.nextInt(4) == 0) {
+        if (key.bucket.site == scene.store && random.nextInt(3) == 0) {
             headers.addAll(List.of("x-amz-storage-class", Choice.any(random, Operator.CLASSES)));
         }
         return headers;

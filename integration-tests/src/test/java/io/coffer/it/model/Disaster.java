@@ -18,6 +18,9 @@ final class Disaster {
     /** The jobs that delete data on the disks and in the tiers each take a turn in this time. */
     private static final int RECLAIM_MILLIS = 8000;
 
+    /** The report names no id for a current version. */
+    private static final String CURRENT = "current";
+
     private Disaster() {}
 
     /**
@@ -30,6 +33,9 @@ final class Disaster {
         if (isOld) {
             scene.advanceClock(Duration.ofDays(8));
             Waits.pause(RECLAIM_MILLIS);
+        }
+        if (scene.clock.now().isAfter(backup.time().plus(Duration.ofDays(6)))) {
+            scene.model.allowRelease("the backup is a week old");
         }
         String report = scene.deployment.restore(
                 scene.store,
@@ -44,23 +50,13 @@ final class Disaster {
         scene.isRestored = true;
         Set<String> lost = LOST.matcher(report)
                 .results()
-                .map(line -> line.group(1) + " " + Objects.toString(line.group(2), "null"))
+                .map(line -> line.group(1) + " " + Objects.toString(line.group(2), CURRENT))
                 .collect(Collectors.toSet());
         takeOverTiers(scene.store);
         scene.moves.abandonAll();
         Observation observed = Observation.of(scene.model.bucketsAt(scene.store), true);
         for (Key key : observed.keys()) {
-            List<Seen> seen = observed.of(key);
-            Set<List<Version>> states = backup.states().getOrDefault(key, Set.of());
-            Optional<List<Version>> restored =
-                    states.stream().filter(state -> Seen.match(seen, state)).findFirst();
-            // A replica that was under way leaves a state that the model has not recorded.
-            if (restored.isEmpty() && key.bucket.twin == null) {
-                scene.report(Finding.of(Promise.RESTORE, key, "the backup has " + seen + ", and not one of " + states));
-            }
-            for (int i = 0; restored.isPresent() && i < seen.size(); i++) {
-                checkLoss(scene, key, restored.get().get(i), seen.get(i), lost);
-            }
+            checkKey(scene, key, observed.of(key), backup.states().getOrDefault(key, Set.of()), lost);
         }
         checks.verification(observed);
         scene.journal.requireNoFailure();
@@ -80,19 +76,50 @@ final class Disaster {
                         .collect(Collectors.joining()));
     }
 
-    /** Only a version that a client has deleted or replaced since the backup may be lost, and the restore must have said so. */
-    private static void checkLoss(Scene scene, Key key, Version version, Seen seen, Set<String> lost) {
-        boolean wasReported =
-                lost.contains(key.path().substring(1) + " " + seen.listed().id());
+    private static void checkKey(Scene scene, Key key, List<Seen> seen, Set<List<Version>> states, Set<String> lost) {
+        List<Version> restored = states.stream()
+                .filter(state -> Seen.match(seen, state))
+                .findFirst()
+                .or(() -> key.twin().flatMap(_ -> whileReplicating(seen, states)))
+                .orElse(null);
+        if (restored == null) {
+            scene.report(Finding.of(Promise.RESTORE, key, "the backup has " + seen + ", and not one of " + states));
+            return;
+        }
+        for (int i = 0; i < seen.size(); i++) {
+            String name = key.path().substring(1) + " "
+                    + (i == 0 ? CURRENT : seen.get(i).listed().id());
+            checkLoss(scene, key, restored.get(i), seen.get(i), lost.contains(name));
+        }
+    }
+
+    /** The backup may lack new versions and attributes from the other site. A version whose id this site had named must be there. */
+    private static Optional<List<Version>> whileReplicating(List<Seen> seen, Set<List<Version>> states) {
+        List<Version> known = states.stream().flatMap(List::stream).toList();
+        List<Version> restored = seen.stream()
+                .flatMap(one -> known.stream().filter(one::hasBytesOf).limit(1))
+                .toList();
+        boolean lacksOne = known.stream()
+                .anyMatch(version -> version.id() != null
+                        && states.stream().allMatch(state -> state.contains(version))
+                        && seen.stream().noneMatch(one -> one.isListingOf(version)));
+        return restored.size() < seen.size() || lacksOne ? Optional.empty() : Optional.of(restored);
+    }
+
+    /** A version may be lost only if it was deleted after the backup, the store had a reason to release its bytes, and the restore says so. */
+    private static void checkLoss(Scene scene, Key key, Version version, Seen seen, boolean wasReported) {
         boolean wasDeleted = key.versions.stream().noneMatch(one -> one.serial() == version.serial());
-        if (!seen.isReadable() && !(wasReported && wasDeleted)) {
+        String reason = wasDeleted ? scene.model.reasonToRelease() : "";
+        if (!seen.isReadable() && (reason.isEmpty() || !wasReported)) {
+            String text = reason.isEmpty()
+                    ? "The store had no reason to release it"
+                    : "It was deleted and " + reason + ", but the restore has not reported it";
             scene.report(new Finding(
-                    Promise.RESTORE,
+                    reason.isEmpty() ? Promise.BYTES : Promise.RESTORE,
                     key,
                     version,
                     seen,
-                    "#%d is %s. It was %sdeleted after the backup, and the restore has %sreported it"
-                            .formatted(version.serial(), seen, wasDeleted ? "" : "not ", wasReported ? "" : "not ")));
+                    "after the restore, #" + version.serial() + " is " + seen + " " + text));
         }
     }
 }

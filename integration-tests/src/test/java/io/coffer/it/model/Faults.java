@@ -16,8 +16,9 @@ final class Faults {
     private final Deck<Fault> deck;
     private Random random = new Random(0);
     private @Nullable Path ballast;
+    private boolean wasStoreShort;
 
-    private record Fault(String name, Injection injection) {}
+    private record Fault(String name, boolean takesSpace, Injection injection) {}
 
     private interface Injection {
         void into(Host host) throws Exception;
@@ -27,11 +28,11 @@ final class Faults {
         this.scene = scene;
         this.deck = new Deck<>(
                 List.of(
-                        new Fault("kill", this::kill),
-                        new Fault("full disk", this::fill),
-                        new Fault("shortage of space", this::shorten),
-                        new Fault("hanging disk", this::hang),
-                        new Fault("vanished disk", this::unplug)),
+                        new Fault("kill", false, this::kill),
+                        new Fault("full disk", true, this::fill),
+                        new Fault("shortage of space", true, this::shorten),
+                        new Fault("hanging disk", false, this::hang),
+                        new Fault("vanished disk", false, this::unplug)),
                 seed);
     }
 
@@ -43,6 +44,7 @@ final class Faults {
         moveBallast();
         Waits.pause(random.nextInt(3000));
         scene.journal.note("fault: " + fault.name + " at " + host.name);
+        wasStoreShort = fault.takesSpace && scene.store.hosts.contains(host);
         fault.injection.into(host);
         scene.journal.note("fault: ended");
         scene.journal.count(fault.name, true);
@@ -55,6 +57,13 @@ final class Faults {
         }
         LoopFileSystem disk = anyDisk(Choice.any(random, scene.store.hosts));
         ballast = Files.move(disk.leave(disk.freeBytes() / 10 * 9), disk.root().resolve("ballast"));
+    }
+
+    /** Call it after the round, because a backup of that round may have ended at any moment of the fault. */
+    void noteShortage() {
+        if (wasStoreShort) {
+            scene.model.allowRelease("space was short");
+        }
     }
 
     private void kill(Host host) throws IOException {

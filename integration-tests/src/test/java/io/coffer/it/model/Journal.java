@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -26,7 +27,7 @@ final class Journal {
     private static final int SHOWN_FINDINGS = 12;
 
     /** An action that was tried this often must have succeeded once. */
-    private static final int ENOUGH_ATTEMPTS = 12;
+    private static final int ENOUGH_ATTEMPTS = 7;
 
     private static final Pattern WORK = Pattern.compile(
             "(?m)^coffer_((?:conversion|packing|rebalance|tier|rewrap|lifecycle)_(?:\\w+_bytes|seals|transitions))_total\\S* [1-9]");
@@ -96,12 +97,16 @@ final class Journal {
         String sums = "Succeeded and tried: " + tallies + "\nBackground work: " + work;
         note(sums);
         System.out.println(sums);
-        known.forEach((cause, finding) -> System.out.println("Known failure " + cause + ": " + finding));
+        for (KnownFailure cause : KnownFailure.values()) {
+            System.out.println(
+                    "Known failure " + cause + ": " + Objects.toString(known.get(cause), "not met in this run"));
+        }
         assertThat(tallies)
                 .as("the actions")
                 .allSatisfy((action, tally) -> assertThat(tally.succeeded > 0 || tally.tried < ENOUGH_ATTEMPTS)
                         .as("%s has succeeded once", action)
                         .isTrue());
+        assertThat(work).as("the background work").contains("conversion_rewritten_bytes", "tier_written_bytes");
         if (IS_STRICT) {
             assertThat(known).as("the known failures").isEmpty();
         }

@@ -28,8 +28,8 @@ final class Key {
     /** The kinds of event that its changes must have caused, oldest first. An optional one ends with a question mark. */
     final List<String> events = new ArrayList<>();
 
-    /** The ids of the versions whose tags or lock a client has tried to change here. */
-    final Set<String> amended = new HashSet<>();
+    /** The ids of the versions whose tags or lock a client has tried to change here, after their deletion at the other site. */
+    final Set<String> amendedAlone = new HashSet<>();
 
     Key(Bucket bucket, String name, int client) {
         this.bucket = bucket;

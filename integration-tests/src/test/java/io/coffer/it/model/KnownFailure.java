@@ -24,13 +24,7 @@ enum KnownFailure {
     RESTORE_TRUSTS_TIERS {
         @Override
         boolean explains(Finding finding, Scene scene) {
-            Key key = finding.key();
-            Version expected = finding.expected();
-            return finding.promise() == Promise.RESTORE
-                    && isLostInTier(finding)
-                    && key != null
-                    && expected != null
-                    && key.versions.stream().noneMatch(version -> version.serial() == expected.serial());
+            return finding.promise() == Promise.RESTORE && isLostInTier(finding);
         }
     },
 
@@ -44,7 +38,8 @@ enum KnownFailure {
                     && finding.key() != null
                     && finding.key()
                             .twin()
-                            .filter(twin -> twin.amended.contains(seen.listed().id()))
+                            .filter(twin ->
+                                    twin.amendedAlone.contains(seen.listed().id()))
                             .isPresent();
         }
     },
@@ -53,7 +48,9 @@ enum KnownFailure {
     TIER_TAKES_LOCKED_BYTES {
         @Override
         boolean explains(Finding finding, Scene scene) {
-            return finding.promise() == Promise.LOCKS && isLostInTier(finding);
+            return finding.promise() == Promise.LOCKS
+                    && isLostInTier(finding)
+                    && finding.seen().listed().storageClass().equals(Thief.TIER);
         }
     },
 

@@ -1,5 +1,6 @@
 package io.coffer.it.model;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,13 +22,14 @@ final class Model {
     final List<Bucket> buckets = new CopyOnWriteArrayList<>();
     private @Nullable Map<Key, Set<List<Version>>> recording;
     private @Nullable Backup backup;
+    private String reasonToRelease = "";
 
     /**
      * A complete backup.
      *
      * @param states for each key, the states that it may have had while the backup ran
      */
-    record Backup(String id, Map<Key, Set<List<Version>>> states) {}
+    record Backup(String id, Instant time, Map<Key, Set<List<Version>>> states) {}
 
     /** Adds a bucket, in which each client has a folder with some keys. */
     Bucket add(Bucket bucket, int keysOfClient) {
@@ -130,11 +132,24 @@ final class Model {
     }
 
     /** @param id null if the backup has failed, or its outcome is unknown */
-    synchronized void endBackup(@Nullable String id) {
+    synchronized void endBackup(@Nullable String id, Instant now) {
         if (id != null) {
-            backup = new Backup(id, Objects.requireNonNull(recording));
+            backup = new Backup(id, now, Objects.requireNonNull(recording));
+            reasonToRelease = "";
+        } else {
+            allowRelease("a later backup may be complete");
         }
         recording = null;
+    }
+
+    /** Notes an event after which the store need no longer keep deleted data for the backup. */
+    synchronized void allowRelease(String reason) {
+        reasonToRelease = reasonToRelease.isEmpty() ? reason : reasonToRelease;
+    }
+
+    /** Empty if the backup must still have the versions that were deleted after it. */
+    synchronized String reasonToRelease() {
+        return reasonToRelease;
     }
 
     synchronized Optional<Backup> backup() {

@@ -33,7 +33,7 @@ final class ModelRun {
     private final Faults faults;
     private final List<Client> clients;
 
-    /** Besides the operator's random backups, there is one at the start of a later round. It is repeated until it succeeds. */
+    /** Besides the operator's random backups, there is one at the start of a later round. A fault may fail it, so it is repeated. */
     private volatile boolean isBackupDue;
 
     private ModelRun(Scene scene, long seed, SshClient ssh) {
@@ -68,7 +68,9 @@ final class ModelRun {
     }
 
     private void play(int rounds) throws Exception {
-        scene.start(new Random(random.nextLong()));
+        Random setup = new Random(random.nextLong());
+        scene.start(setup);
+        clients.forEach(client -> setup.longs(REQUESTS_OF_CLIENT).forEach(client::act));
         int backupRound = random.nextInt(1, rounds);
         for (int round = 0; round < rounds; round++) {
             scene.moves.beginNext(new Random(random.nextLong()));
@@ -76,7 +78,9 @@ final class ModelRun {
             playRound();
             scene.moves.proceed(random, checks::afterMove);
         }
+        operator.convertAll();
         checks.backgroundWork();
+        checks.afterRound();
         checks.usageRecords();
 
         Optional<Model.Backup> backup = scene.model.backup();
@@ -101,7 +105,9 @@ final class ModelRun {
         }
         Callable<@Nullable Void> operating = actor(ACTS_OF_OPERATOR, 700, operator::act);
         actors.add(() -> {
-            isBackupDue = isBackupDue && !operator.backUp();
+            for (int attempt = 0; isBackupDue && attempt < 2; attempt++) {
+                isBackupDue = !operator.backUp();
+            }
             return operating.call();
         });
         long faultSeed = random.nextLong();
@@ -114,6 +120,7 @@ final class ModelRun {
                 actor.get();
             }
         }
+        faults.noteShortage();
         checks.afterRound();
     }
 

@@ -77,6 +77,14 @@ final class Operator {
         order("POST", anyBucket().route("convert"), Map.of("policy", anyPolicy(random)));
     }
 
+    /** Gives every bucket another policy, so that each run converts objects of all kinds. */
+    void convertAll() {
+        for (JsonNode bucket : store.list("usage")) {
+            String policy = bucket.path("protection").asString().startsWith("ec-") ? "replica-3" : "ec-2+1";
+            store.admin("POST", "buckets/" + bucket.path("bucket").asString() + "/convert", Map.of("policy", policy));
+        }
+    }
+
     /** Ends the last drain, or begins one. */
     private void drain() {
         int chosen = random.nextInt(Deployment.DISKS);
@@ -199,7 +207,7 @@ final class Operator {
                     ? last.get().path("id").asString()
                     : null;
         }
-        scene.model.endBackup(id);
+        scene.model.endBackup(id, scene.clock.now());
         return id != null;
     }
 

@@ -90,14 +90,21 @@ record Seen(Stored listed, @Nullable RawResponse head, long fingerprint, String 
                 && (version.isMarker() || version.body().length() == listed.size());
     }
 
+    /** Whether it is that version, with its bytes if it can be read. */
+    boolean hasBytesOf(Version version) {
+        return isListingOf(version)
+                && (head == null
+                        || !isReadable()
+                        || fingerprint == version.body().fingerprint());
+    }
+
     /** Whether it is that version, with its bytes and attributes if it can be read. */
     boolean matches(Version version) {
-        return isListingOf(version)
+        return hasBytesOf(version)
                 && tag.equals(version.tag())
                 && (head == null
                         || !isReadable()
-                        || (fingerprint == version.body().fingerprint()
-                                && version.encryption().isShownBy(head)
+                        || (version.encryption().isShownBy(head)
                                 && version.lock().equals(Lock.shownBy(head))));
     }
 

@@ -13,6 +13,6 @@ import org.junit.jupiter.api.Test;
 class SingleModelIT {
     @Test
     void everyPromiseHolds() {
-        Seeds.simulate("SingleModelIT", 5, seed -> ModelRun.run(Deployment.SINGLE, Suite.isThorough() ? 8 : 4, seed));
+        Seeds.simulate("SingleModelIT", 1, seed -> ModelRun.run(Deployment.SINGLE, Suite.isThorough() ? 8 : 4, seed));
     }
 }

@@ -2,6 +2,8 @@ package io.coffer.it.model;
 
 import io.coffer.it.store.RawResponse;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,6 +27,7 @@ final class Thief {
     /** A new capability adds every request that could harm a version. */
     private final List<Runnable> means = new ArrayList<>(List.of(
             this::deleteEverything,
+            this::shortenRetentions,
             this::deleteBuckets,
             this::suspendVersioning,
             this::setRules,
@@ -77,6 +80,21 @@ final class Thief {
 
     private void deleteEverything() {
         buckets().forEach(bucket -> Stored.list(store, bucket).forEach(Stored::tryToDelete));
+    }
+
+    private void shortenRetentions() {
+        Instant soon = scene.clock.now().plus(Duration.ofHours(1)).truncatedTo(ChronoUnit.SECONDS);
+        for (String bucket : buckets()) {
+            for (Stored version : Stored.list(store, bucket)) {
+                for (String mode : List.of(Lock.GOVERNANCE, Lock.COMPLIANCE)) {
+                    store.insist(
+                            "PUT",
+                            version.target() + "&retention",
+                            new Lock(mode, soon, false).retentionDocument(),
+                            Lock.BYPASS.toArray(String[]::new));
+                }
+            }
+        }
     }
 
     private void deleteBuckets() {
