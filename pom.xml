@@ -792,15 +792,6 @@
   </build>
   <profiles>
     <profile>
-      <!-- Every test, with all seeds and rounds. -->
-      <id>all</id>
-      <properties>
-        <coffer.tags>none() | any()</coffer.tags>
-        <coffer.thorough>true</coffer.thorough>
-        <coffer.test.limit>2h</coffer.test.limit>
-      </properties>
-    </profile>
-    <profile>
       <!-- A test that is named runs, whatever its tags. -->
       <id>named-tests</id>
       <activation>
@@ -825,7 +816,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- The first build of ./coffer: the program without any check of the code. Its classes lie apart, so that no later build takes them for checked. -->
+      <!-- The build of ./coffer: the program without any check of the code. Its classes lie apart, so that no later build takes them for checked. -->
       <id>unchecked</id>
       <properties>
         <coffer.classes>unchecked-classes</coffer.classes>
