@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 /** The model test on a cluster of four processes. */
 @OwnCluster
 @Tag(Suite.MODEL)
-@Tag(Suite.CI)
 class ClusterModelIT {
     @Test
     void everyPromiseHolds() {

@@ -33,9 +33,6 @@ final class ModelRun {
     private final Faults faults;
     private final List<Client> clients;
 
-    /** Besides the operator's random backups, there is one at the start of a later round. A fault may fail it, so it is repeated. */
-    private volatile boolean isBackupDue;
-
     private ModelRun(Scene scene, long seed, SshClient ssh) {
         this.scene = scene;
         this.random = new Random(new SplittableRandom(seed + scene.deployment.firstSeed).nextLong());
@@ -74,8 +71,7 @@ final class ModelRun {
         int backupRound = random.nextInt(1, rounds);
         for (int round = 0; round < rounds; round++) {
             scene.moves.beginNext(new Random(random.nextLong()));
-            isBackupDue |= round == backupRound;
-            playRound();
+            playRound(round == backupRound);
             scene.moves.proceed(random, checks::afterMove);
         }
         operator.convertAll();
@@ -91,32 +87,33 @@ final class ModelRun {
         Emptying.emptyEverything(scene, checks);
 
         scene.lockMode = Lock.COMPLIANCE;
-        playRound();
+        playRound(false);
         new Thief(scene).raid(random, checks);
         scene.journal.end();
     }
 
-    /** Clients, the operator and a fault work side by side, and then the promises are checked. */
-    private void playRound() throws Exception {
+    /**
+     * Clients, the operator and a fault work side by side, and then the promises are checked.
+     *
+     * @param beginsWithBackup whether the operator and the fault wait for a backup, which a step of the clock would fail
+     */
+    private void playRound(boolean beginsWithBackup) throws Exception {
         scene.journal.note("a round begins");
-        List<Callable<@Nullable Void>> actors = new ArrayList<>();
-        for (Client client : clients) {
-            actors.add(actor(REQUESTS_OF_CLIENT, 120, client::act));
-        }
-        Callable<@Nullable Void> operating = actor(ACTS_OF_OPERATOR, 700, operator::act);
-        actors.add(() -> {
-            for (int attempt = 0; isBackupDue && attempt < 2; attempt++) {
-                isBackupDue = !operator.backUp();
-            }
-            return operating.call();
-        });
-        long faultSeed = random.nextLong();
-        actors.add(() -> {
-            faults.cause(faultSeed);
-            return null;
-        });
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            for (Future<@Nullable Void> actor : threads.invokeAll(actors)) {
+            List<Future<@Nullable Void>> actors = new ArrayList<>();
+            for (Client client : clients) {
+                actors.add(threads.submit(actor(REQUESTS_OF_CLIENT, 120, client::act)));
+            }
+            if (beginsWithBackup) {
+                operator.backUp();
+            }
+            actors.add(threads.submit(actor(ACTS_OF_OPERATOR, 700, operator::act)));
+            long faultSeed = random.nextLong();
+            actors.add(threads.submit(() -> {
+                faults.cause(faultSeed);
+                return null;
+            }));
+            for (Future<@Nullable Void> actor : actors) {
                 actor.get();
             }
         }

@@ -181,8 +181,8 @@ final class Operator {
         }
     }
 
-    /** Returns whether it is complete. The model keeps the last complete backup. */
-    boolean backUp() {
+    /** The model keeps the last complete backup. */
+    void backUp() {
         action = "backup";
         scene.model.beginBackup();
         RawResponse ordered = order(
@@ -208,7 +208,6 @@ final class Operator {
                     : null;
         }
         scene.model.endBackup(id, scene.clock.now());
-        return id != null;
     }
 
     private void letTimePass() {

@@ -47,7 +47,7 @@ final class Site implements AutoCloseable {
     /** Sends an S3 request once. The headers are pairs of a name and a value. */
     RawResponse send(String method, String target, byte[] body, List<String> headers) {
         RawRequest request = anyHost().root.request(method, target).body(body).payloadHash("UNSIGNED-PAYLOAD");
-        if (body.length > 0) {
+        if (body.length > 0 || headers.contains("x-amz-object-lock-mode")) {
             request.header("Content-MD5", md5(body));
         }
         for (int i = 0; i < headers.size(); i += 2) {
