@@ -397,7 +397,7 @@ final class Client implements AutoCloseable {
         return key.path() + "?versionId=" + Stored.encoded(Objects.requireNonNullElse(version.id(), "null"));
     }
 
-    /** Runs an action on a version that can be named. */
+    /** Runs an action on a version that can be named. The oldest is preferred, so that several actions meet at one version. */
     private void withVersion(Predicate<Bucket> in, Predicate<Version> fits, BiConsumer<Key, Version> action) {
         Function<Key, List<Version>> named = key -> key.versions.stream()
                 .filter(version -> fits.test(version) && (version.id() != null || !key.bucket.is(VERSIONED)))
@@ -405,7 +405,8 @@ final class Client implements AutoCloseable {
         writable(key -> in.test(key.bucket)
                         && !key.isReplicating
                         && !named.apply(key).isEmpty())
-                .ifPresent(key -> action.accept(key, Choice.any(random, named.apply(key))));
+                .ifPresent(key -> action.accept(
+                        key, random.nextBoolean() ? named.apply(key).getLast() : Choice.any(random, named.apply(key))));
     }
 
     private Optional<Key> joinable(Predicate<Key> fits) {

@@ -119,7 +119,7 @@ final class Disaster {
                     key,
                     version,
                     seen,
-                    "after the restore, #" + version.serial() + " is " + seen + " " + text));
+                    "after the restore, #" + version.serial() + " is " + seen + ". " + text));
         }
     }
 }
