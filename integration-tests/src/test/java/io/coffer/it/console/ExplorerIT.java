@@ -40,7 +40,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** People find, open, move, delete and restore files in the console. */
 @ExtendWith(StoreExtension.class)
 @Tag(Suite.CONSOLE)
-@Tag(Suite.CI)
 class ExplorerIT {
     @AutoClose
     static final Chromium CHROMIUM = new Chromium();

@@ -50,7 +50,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Metadata in several directories survive the loss of any one of them, whatever the others are started with. */
 @Tag(Suite.CLUSTER)
-@Tag(Suite.CI)
 final class CopySetTest {
     @TempDir
     private Path temp;

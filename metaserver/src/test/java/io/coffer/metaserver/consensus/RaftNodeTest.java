@@ -41,7 +41,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag(Suite.CLUSTER)
-@Tag(Suite.CI)
 final class RaftNodeTest {
     @TempDir
     Path directory;

@@ -43,7 +43,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A copy that lacks something is never taken for one that has everything. */
 @Tag(Suite.CLUSTER)
-@Tag(Suite.CI)
 final class StaleCopyTest {
     /** The time in which a wrong copy gets its chance to appear. Its end fails no test. */
     private static final Duration MOMENT = Duration.ofSeconds(2);
