@@ -6,6 +6,7 @@ import io.coffer.it.LoopFileSystem;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.store.Store;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One process of Coffer with its disks. It keeps its ports and its log through restarts. */
@@ -130,7 +132,15 @@ final class Host implements AutoCloseable {
         return address.matcher(startLog).results().findFirst().orElseThrow().group(1);
     }
 
-    Path log() {
+    Stream<String> logLines() {
+        try {
+            return new String(Files.readAllBytes(log()), StandardCharsets.UTF_8).lines();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Path log() {
         return directory.resolve("log");
     }
 

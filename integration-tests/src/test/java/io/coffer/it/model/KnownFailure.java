@@ -24,7 +24,7 @@ enum KnownFailure {
     RESTORE_TRUSTS_TIERS {
         @Override
         boolean explains(Finding finding, Scene scene) {
-            return finding.promise() == Promise.RESTORE && isLostInTier(finding);
+            return finding.promise() == Promise.RESTORE && isLostInTier(finding, scene);
         }
     },
 
@@ -49,7 +49,7 @@ enum KnownFailure {
         @Override
         boolean explains(Finding finding, Scene scene) {
             return finding.promise() == Promise.LOCKS
-                    && isLostInTier(finding)
+                    && isLostInTier(finding, scene)
                     && finding.seen().listed().storageClass().equals(Thief.TIER);
         }
     },
@@ -58,15 +58,22 @@ enum KnownFailure {
     VERIFY_SKIPS_TIERS {
         @Override
         boolean explains(Finding finding, Scene scene) {
-            return finding.promise() == Promise.VERIFY && isLostInTier(finding);
+            return finding.promise() == Promise.VERIFY && isLostInTier(finding, scene);
         }
     };
 
     abstract boolean explains(Finding finding, Scene scene);
 
-    private static boolean isLostInTier(Finding finding) {
-        return finding.seen() != null
-                && !finding.seen().isReadable()
-                && finding.seen().isInRemoteTier();
+    /** During a recall a version shows the class STANDARD while its bytes are still in the tier, and only the log tells that. */
+    private static boolean isLostInTier(Finding finding, Scene scene) {
+        Seen seen = finding.seen();
+        if (seen == null || seen.isReadable()) {
+            return false;
+        }
+        String start = "object " + seen.listed().bucket() + "/" + seen.listed().key() + " can't be read";
+        return seen.isInRemoteTier()
+                || scene.store.hosts.stream()
+                        .flatMap(Host::logLines)
+                        .anyMatch(line -> line.contains(start) && line.contains("has failed: NoSuchKey"));
     }
 }
