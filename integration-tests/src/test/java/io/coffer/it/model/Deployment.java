@@ -14,7 +14,7 @@ import java.util.Map;
 
 /** The two forms of the store under test. Both have four disks. */
 enum Deployment {
-    SINGLE(271) {
+    SINGLE(199) {
         @Override
         void start(Site site, Path directory, Map<String, String> environment) throws IOException {
             launchServer(
