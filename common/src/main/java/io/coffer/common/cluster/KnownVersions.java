@@ -20,8 +20,11 @@ public record KnownVersions(int oldest, int newest) {
     /** The version that brings the handling of full, damaged and moved disks. */
     public static final int DISK_FAULTS = 6;
 
+    /** The version that brings event holds, and the protection of the bytes of locked versions. */
+    public static final int EVENT_HOLDS = 7;
+
     /** The versions that this program supports. */
-    public static final KnownVersions OWN = new KnownVersions(FIRST, DISK_FAULTS);
+    public static final KnownVersions OWN = new KnownVersions(FIRST, EVENT_HOLDS);
 
     /** The versions assumed for a program that reports none. */
     public static final KnownVersions UNREPORTED = new KnownVersions(FIRST, FIRST);
