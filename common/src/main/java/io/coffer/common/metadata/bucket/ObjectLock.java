@@ -14,18 +14,31 @@ public record ObjectLock(boolean enabled, @Nullable DefaultRetention defaultRete
     /**
      * For how long a new version is retained.
      *
-     * @param days 0 if years say it
-     * @param years 0 if days say it
+     * @param days 0 if it is given in years. With an event hold, it is the minimum, and both may be 0
+     * @param years 0 if it is given in days
+     * @param eventHold the duration of the hold that each new version gets; null for none
      */
-    public record DefaultRetention(RetentionMode mode, int days, int years) {
+    public record DefaultRetention(
+            RetentionMode mode,
+            int days,
+            int years,
+            @Nullable HoldDuration eventHold) {
         public DefaultRetention {
-            if (days < 0 || years < 0 || (days == 0) == (years == 0)) {
+            if (days < 0 || years < 0 || (days > 0 && years > 0) || (days == 0 && years == 0 && eventHold == null)) {
                 throw new IllegalArgumentException("a retention of " + days + " days and " + years + " years");
             }
         }
 
+        public DefaultRetention(RetentionMode mode, int days, int years) {
+            this(mode, days, years, null);
+        }
+
         public static DefaultRetention fromMessage(ValueMessages.DefaultRetention m) {
-            return new DefaultRetention(RetentionMode.fromMessage(m.getMode()), m.getDays(), m.getYears());
+            return new DefaultRetention(
+                    RetentionMode.fromMessage(m.getMode()),
+                    m.getDays(),
+                    m.getYears(),
+                    m.hasEventHold() ? HoldDuration.fromMessage(m.getEventHold()) : null);
         }
     }
 
@@ -44,6 +57,10 @@ public record ObjectLock(boolean enabled, @Nullable DefaultRetention defaultRete
                     .setMode(retention.mode().toMessage())
                     .setDays(retention.days())
                     .setYears(retention.years());
+            if (retention.eventHold() != null) {
+                m.getDefaultRetentionBuilder()
+                        .setEventHold(retention.eventHold().toMessage());
+            }
         }
         return m.build();
     }

@@ -305,11 +305,18 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
                     .setIfCurrent(ifCurrent);
             switch (change) {
                 case VersionChange.Tags tags -> m.getTagsBuilder().addAllTags(ObjectAttributes.toMessages(tags.tags()));
-                case VersionChange.Retention(RetentionMode mode, long until, boolean bypassing) -> {
+                case VersionChange.Retention(
+                        RetentionMode mode,
+                        long until,
+                        EventHold eventHold,
+                        boolean bypassing) -> {
                     CommandMessages.RetentionChange.Builder retention =
                             m.getRetentionBuilder().setUntilMillis(until).setBypassGovernance(bypassing);
                     if (mode != null) {
                         retention.setMode(mode.toMessage());
+                    }
+                    if (eventHold != null) {
+                        retention.setEventHold(eventHold.toMessage());
                     }
                 }
                 case VersionChange.LegalHold(boolean hold) -> m.setLegalHold(hold);
@@ -328,6 +335,7 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
                     yield new VersionChange.Retention(
                             retention.hasMode() ? RetentionMode.fromMessage(retention.getMode()) : null,
                             retention.getUntilMillis(),
+                            retention.hasEventHold() ? EventHold.fromMessage(retention.getEventHold()) : null,
                             retention.getBypassGovernance());
                 }
                 case LEGAL_HOLD -> new VersionChange.LegalHold(m.getLegalHold());

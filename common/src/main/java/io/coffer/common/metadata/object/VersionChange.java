@@ -18,13 +18,22 @@ public sealed interface VersionChange {
      * Sets the retention, or removes it with a null mode. An active retention may only be extended, except that governance mode can
      * be bypassed; compliance mode cannot.
      *
-     * @param untilMillis since 1970; 0 with a null mode
+     * @param untilMillis since 1970; 0 with a null mode. With an event hold, it is a minimum, and may be 0
+     * @param eventHold null leaves the hold as it is
      */
-    record Retention(@Nullable RetentionMode mode, long untilMillis, boolean bypassing) implements VersionChange {
+    record Retention(
+            @Nullable RetentionMode mode,
+            long untilMillis,
+            @Nullable EventHold eventHold,
+            boolean bypassing) implements VersionChange {
         public Retention {
-            if ((mode == null) != (untilMillis == 0) || untilMillis < 0) {
-                throw new IllegalArgumentException("a retention has a mode and an end");
+            if ((mode == null) != (untilMillis == 0 && eventHold == null) || untilMillis < 0) {
+                throw new IllegalArgumentException("a retention has a mode, and an end or an event hold");
             }
+        }
+
+        public Retention(@Nullable RetentionMode mode, long untilMillis, boolean bypassing) {
+            this(mode, untilMillis, null, bypassing);
         }
     }
 

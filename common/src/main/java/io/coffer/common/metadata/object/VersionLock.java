@@ -1,6 +1,7 @@
 package io.coffer.common.metadata.object;
 
 import io.coffer.common.cluster.InUseFrom;
+import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.proto.metadata.ValueMessages;
 import org.jspecify.annotations.Nullable;
@@ -9,17 +10,25 @@ import org.jspecify.annotations.Nullable;
  * The retention and legal hold that protect a version from deletion.
  *
  * @param mode null without retention
- * @param untilMillis since 1970; 0 without retention
+ * @param untilMillis since 1970; 0 without retention. While an event hold is on, it is only the minimum, which a request may leave at 0, and
+ *     {@link #retainedUntil} gives the date
  * @param hold a legal hold, which has no end
- * @param released whether the hold was explicitly turned off, which Amazon distinguishes from never having been set @see <a
- *     href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/object-lock.html">Object Lock</a>
+ * @param released whether the hold was explicitly turned off, which Amazon distinguishes from never having been set
+ * @param eventHold null if the retention has never had one
+ * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/object-lock.html">Object Lock</a>
  */
-public record VersionLock(@Nullable RetentionMode mode, long untilMillis, boolean hold, boolean released) {
+public record VersionLock(
+        @Nullable RetentionMode mode,
+        long untilMillis,
+        boolean hold,
+        boolean released,
+        @Nullable EventHold eventHold) {
     public static final VersionLock NONE = new VersionLock(null, 0, false);
 
     public VersionLock {
-        if ((mode == null) != (untilMillis == 0) || untilMillis < 0) {
-            throw new IllegalArgumentException("a retention has a mode and an end");
+        boolean retained = untilMillis > 0 || (eventHold != null && eventHold.isOn());
+        if ((mode != null) != retained || untilMillis < 0 || (mode == null && eventHold != null)) {
+            throw new IllegalArgumentException("a retention has a mode, and an end or an event hold");
         }
         if (hold && released) {
             throw new IllegalArgumentException("a hold that is on and off");
@@ -30,33 +39,66 @@ public record VersionLock(@Nullable RetentionMode mode, long untilMillis, boolea
         this(mode, untilMillis, hold, false);
     }
 
+    public VersionLock(@Nullable RetentionMode mode, long untilMillis, boolean hold, boolean released) {
+        this(mode, untilMillis, hold, released, null);
+    }
+
+    /** With a retention that has no event hold. */
     public VersionLock withRetention(@Nullable RetentionMode newMode, long newUntilMillis) {
-        return new VersionLock(newMode, newUntilMillis, hold, released);
+        return withRetention(newMode, newUntilMillis, null);
+    }
+
+    public VersionLock withRetention(
+            @Nullable RetentionMode newMode, long newUntilMillis, @Nullable EventHold newEventHold) {
+        return new VersionLock(newMode, newUntilMillis, hold, released, newEventHold);
     }
 
     public VersionLock withHold(boolean now) {
-        return new VersionLock(mode, untilMillis, now);
+        return new VersionLock(mode, untilMillis, now, false, eventHold);
     }
 
     /** Without a hold, which is told as switched off from now on. */
     public VersionLock withReleasedHold() {
-        return new VersionLock(mode, untilMillis, false, true);
+        return new VersionLock(mode, untilMillis, false, true, eventHold);
     }
 
     /** With what another one says of a hold. */
     public VersionLock withHoldOf(VersionLock other) {
-        return new VersionLock(mode, untilMillis, other.hold, other.released);
+        return new VersionLock(mode, untilMillis, other.hold, other.released, eventHold);
+    }
+
+    /** The duration of its event hold; null unless that is on. */
+    public @Nullable HoldDuration holdDuration() {
+        return eventHold == null ? null : eventHold.duration();
+    }
+
+    /** Whether an event hold is on, so that its retention has no end yet. */
+    public boolean isUnderEventHold() {
+        return holdDuration() != null;
+    }
+
+    /** The retain-until date at a moment; 0 without retention. Under an event hold, it is the date that a release at that moment would fix. */
+    public long retainedUntil(long nowMillis) {
+        HoldDuration duration = holdDuration();
+        return duration == null ? untilMillis : Math.max(untilMillis, duration.endFrom(nowMillis));
+    }
+
+    /** The same lock with the date of a moment as its minimum, as clients and other stores are told of it. */
+    public VersionLock at(long nowMillis) {
+        return isUnderEventHold() ? withRetention(mode, retainedUntil(nowMillis), eventHold) : this;
     }
 
     /** Whether its retention is at least as long and as strict as the other one, or the other one has ended. */
     public boolean retainsLike(VersionLock other, long nowMillis) {
         return !other.retains(nowMillis)
-                || (untilMillis >= other.untilMillis && (mode == other.mode || mode == RetentionMode.COMPLIANCE));
+                || (retainedUntil(nowMillis) >= other.retainedUntil(nowMillis)
+                        && (isUnderEventHold() || !other.isUnderEventHold())
+                        && (mode == other.mode || mode == RetentionMode.COMPLIANCE));
     }
 
     /** Whether its retention lasts at a moment. */
     public boolean retains(long nowMillis) {
-        return mode != null && untilMillis > nowMillis;
+        return mode != null && (untilMillis > nowMillis || isUnderEventHold());
     }
 
     /**
@@ -77,6 +119,9 @@ public record VersionLock(@Nullable RetentionMode mode, long untilMillis, boolea
         if (mode != null) {
             m.setMode(mode.toMessage());
         }
+        if (eventHold != null) {
+            m.setEventHold(eventHold.toMessage());
+        }
         return m.build();
     }
 
@@ -85,7 +130,8 @@ public record VersionLock(@Nullable RetentionMode mode, long untilMillis, boolea
                 m.hasMode() ? RetentionMode.fromMessage(m.getMode()) : null,
                 m.getUntilMillis(),
                 m.getHold(),
-                m.getReleased());
+                m.getReleased(),
+                m.hasEventHold() ? EventHold.fromMessage(m.getEventHold()) : null);
     }
 
     /** The cluster version from which released holds are kept; before it, they look like none. */

@@ -354,7 +354,8 @@ final class RequestFacts implements PolicyFacts {
     }
 
     private @Nullable String lockMode() {
-        if (question.change() instanceof VersionChange.Retention(RetentionMode mode, long _, boolean _)) {
+        if (question.change() instanceof VersionChange.Retention retention) {
+            RetentionMode mode = retention.mode();
             return mode == null ? null : mode.name();
         }
         return request.write().retentionMode();

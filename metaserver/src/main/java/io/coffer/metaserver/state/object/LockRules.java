@@ -2,8 +2,10 @@ package io.coffer.metaserver.state.object;
 
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.common.metadata.object.VersionLock;
@@ -13,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.Period;
 import java.time.ZoneOffset;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Enforces object lock: https://docs.aws.amazon.com/AmazonS3/latest/userguide/object-lock.html. It does so here, below all gateways
@@ -26,7 +29,7 @@ public final class LockRules {
         if (!asked.equals(VersionLock.NONE)) {
             requireLocks(scope);
         }
-        if (asked.mode() != null) {
+        if (asked.untilMillis() != 0) {
             requireFuture(scope, asked.untilMillis());
         }
     }
@@ -36,10 +39,20 @@ public final class LockRules {
         VersionLock lock = asked.lock();
         ObjectLock.DefaultRetention standard =
                 scope.partition().settings().lock().defaultRetention();
-        return standard == null || lock.mode() != null
-                ? asked
-                : asked.withLock(
-                        lock.withRetention(standard.mode(), end(scope.stamp().nowMillis(), standard)));
+        if (standard != null && lock.mode() == null) {
+            HoldDuration duration = standard.eventHold();
+            lock = lock.withRetention(
+                    standard.mode(),
+                    end(scope.stamp().nowMillis(), standard),
+                    duration == null ? null : EventHold.on(duration));
+        }
+        // A held version is stored with a date too, which protects its copy at a store that drops the hold.
+        return lock.mode() == null ? asked : asked.withLock(lock.at(holdMillis(scope)));
+    }
+
+    /** The moment from which the duration of an event hold counts. Neither clock goes back with the clock of a host. */
+    static long holdMillis(PartitionScope scope) {
+        return Math.max(scope.stamp().nowMillis(), scope.stamp().lockMillis());
     }
 
     private static long end(long bornMillis, ObjectLock.DefaultRetention standard) throws RefusedException {
@@ -68,18 +81,43 @@ public final class LockRules {
     static VersionLock after(PartitionScope scope, VersionLock now, VersionChange.Retention change)
             throws RefusedException {
         requireLocks(scope);
-        if (change.mode() != null) {
+        if (change.untilMillis() != 0) {
             requireFuture(scope, change.untilMillis());
         }
-        if (now.retains(scope.stamp().lockMillis()) && !mayReplace(now, change)) {
+        EventHold asked = change.eventHold();
+        // The date of a request that sets or releases a hold is a minimum, so an early one shortens nothing.
+        boolean minimum = asked != null && (asked.isOn() || now.isUnderEventHold());
+        if (asked != null && !minimum && change.untilMillis() == 0) {
+            throw new RefusedException(
+                    Refusal.INVALID_ARGUMENT,
+                    "The version has no event hold to release. Give a retain until date to set a fixed retention.");
+        }
+        boolean binds = now.retains(scope.stamp().lockMillis());
+        boolean bypasses = now.mode() == RetentionMode.GOVERNANCE && change.bypassing();
+        boolean prolongs = change.mode() == now.mode() && (minimum || change.untilMillis() >= now.untilMillis());
+        if (binds && !prolongs && !bypasses) {
             throw new RefusedException(Refusal.OBJECT_LOCKED);
         }
-        return now.withRetention(change.mode(), change.untilMillis());
+        if (change.mode() == null) {
+            return now.withRetention(null, 0);
+        }
+        long until = change.untilMillis();
+        if (binds && minimum && !(bypasses && until != 0)) {
+            until = Math.max(until, now.retainedUntil(holdMillis(scope)));
+        }
+        EventHold hold = now.eventHold();
+        if (asked != null) {
+            hold = stamped(scope, asked, hold);
+        } else if (hold != null && until < now.untilMillis()) {
+            // Sites whose holds have the same stamp count as equal, whatever their dates.
+            hold = stamped(scope, hold, hold);
+        }
+        return now.withRetention(change.mode(), until, hold).at(holdMillis(scope));
     }
 
-    private static boolean mayReplace(VersionLock now, VersionChange.Retention change) {
-        boolean prolonged = change.mode() == now.mode() && change.untilMillis() >= now.untilMillis();
-        return prolonged || now.mode() == RetentionMode.GOVERNANCE && change.bypassing();
+    /** A change is later than the one before it, whatever the clock of another site has said. */
+    private static EventHold stamped(PartitionScope scope, EventHold hold, @Nullable EventHold before) {
+        return new EventHold(hold.duration(), Math.max(scope.stamp().tick(), before == null ? 0 : before.stamp() + 1));
     }
 
     static void requireLocks(PartitionScope scope) throws RefusedException {

@@ -1,19 +1,31 @@
 package io.coffer.metaserver.state.object;
 
+import io.coffer.common.metadata.bucket.HoldDuration;
+import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.metaserver.state.bucket.PartitionScope;
+import java.util.Comparator;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the tags, the lock and the ACL that a version has at another site into its own. Merges may come in any order and any number of times. The
- * later tags and the later ACL win, and a lock only ever becomes stronger.
+ * later tags and the later ACL win, and a lock only ever becomes stronger. The one exception is the release of an event hold, whose duration
+ * then counts from its arrival.
  */
 final class ReplicaMerge {
+    private static final Comparator<EventHold> LATER = Comparator.comparingLong(EventHold::stamp)
+            .thenComparing(
+                    EventHold::duration,
+                    Comparator.nullsFirst(
+                            Comparator.comparingInt(HoldDuration::nominalDays).thenComparingInt(HoldDuration::years)));
+
     private ReplicaMerge() {}
 
     static void merge(PartitionScope scope, KeyVersions versions, StoredVersion own, ObjectVersion given) {
@@ -24,7 +36,9 @@ final class ReplicaMerge {
         boolean newTags = wins(told.tags(), new TreeMap<>(theirs.tags()), was.tags(), new TreeMap<>(ours.tags()));
         boolean newAcl = wins(told.acl(), theirs.acl(), was.acl(), ours.acl());
         boolean newHold = theirs.lock().hold() && (told.hold() > was.hold() || was.hold() == 0);
-        VersionLock lock = stronger(ours.lock(), theirs.lock(), scope.stamp().lockMillis());
+        VersionLock lock = ours.lock().eventHold() == null && theirs.lock().eventHold() == null
+                ? stronger(ours.lock(), theirs.lock(), scope.stamp().lockMillis())
+                : withEventHolds(scope, ours.lock(), theirs.lock());
         ObjectAttributes merged = ours.withTags(newTags ? theirs.tags() : ours.tags())
                 .withAcl(newAcl ? theirs.acl() : ours.acl())
                 .withLock(newHold ? lock.withHold(true) : lock);
@@ -59,5 +73,29 @@ final class ReplicaMerge {
         return given.untilMillis() >= own.untilMillis() && given.retainsLike(own, nowMillis)
                 ? own.withRetention(given.mode(), given.untilMillis())
                 : own;
+    }
+
+    /** The later state of the hold wins, the date never goes back, and nothing is locked in compliance mode that no client has locked so. */
+    private static VersionLock withEventHolds(PartitionScope scope, VersionLock own, VersionLock given) {
+        boolean binds = own.retains(scope.stamp().lockMillis());
+        if (given.mode() == null || (binds && own.mode() == RetentionMode.COMPLIANCE && given.mode() != own.mode())) {
+            return own;
+        }
+        long now = LockRules.holdMillis(scope);
+        EventHold told = given.eventHold();
+        boolean newer = told != null && isLater(told, own.eventHold());
+        EventHold hold = newer ? told : own.eventHold();
+        long until = Math.max(given.untilMillis(), newer ? own.retainedUntil(now) : own.untilMillis());
+
+        // The delay of a release is left out here, so that it does not keep the stricter mode from arriving with it.
+        long changed = told != null && newer ? Math.min(now, TimeUnit.MICROSECONDS.toMillis(told.stamp())) : now;
+        boolean covers = given.retainedUntil(now) >= own.retainedUntil(changed)
+                && (newer || given.isUnderEventHold() || !own.isUnderEventHold());
+        return own.withRetention(covers || (newer && !binds) ? given.mode() : own.mode(), until, hold);
+    }
+
+    /** Of two changes with the same stamp, the longer hold wins at both sites. */
+    private static boolean isLater(EventHold hold, @Nullable EventHold other) {
+        return other == null || LATER.compare(hold, other) > 0;
     }
 }

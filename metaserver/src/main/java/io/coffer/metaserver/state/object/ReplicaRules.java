@@ -8,6 +8,7 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.identity.CountReply;
+import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Payload;
@@ -132,6 +133,8 @@ public final class ReplicaRules {
         Provenance.Stamps stamps = given.provenance().stamps();
         long latest =
                 Math.max(Math.max(given.version().sequence(), stamps.tags()), Math.max(stamps.hold(), stamps.acl()));
+        EventHold eventHold = given.attributes().lock().eventHold();
+        latest = Math.max(latest, eventHold == null ? 0 : eventHold.stamp());
         if (latest / MICROS_PER_MILLI > scope.stamp().nowMillis() + MAX_AHEAD.toMillis()) {
             throw new RefusedException(
                     Refusal.INVALID_ARGUMENT, "The version is dated more than a day ahead of this cluster's clock.");
@@ -198,7 +201,8 @@ public final class ReplicaRules {
             ObjectAttributes attributes = given.attributes();
             if (!scope.partition().settings().lock().enabled()) {
                 attributes = attributes.withLock(VersionLock.NONE);
-            } else if (provenance.source() != Provenance.Source.ADOPTION) {
+            } else if (provenance.source() != Provenance.Source.ADOPTION
+                    && attributes.lock().mode() == null) {
                 attributes = LockRules.ofNew(scope, attributes);
             }
             version = new StoredVersion(
