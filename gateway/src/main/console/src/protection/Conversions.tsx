@@ -18,6 +18,13 @@ const REFRESH_MILLIS = 5000;
 
 function ConversionState({ conversion }: { conversion: Conversion }) {
   if (conversion.state === "DONE") return <State tone="good">{t.converted}</State>;
+  if (conversion.state === "PARTIAL") {
+    return (
+      <div title={t.lockedStay(bytes(conversion.lockedBytes))}>
+        <State tone="warning">{t.partlyConverted}</State>
+      </div>
+    );
+  }
   if (conversion.problem) return <State tone="warning">{t.blocked}</State>;
   const { scannedBytes, totalBytes } = conversion;
   // The bucket may have shrunk since its objects were checked.

@@ -75,6 +75,12 @@ export default function Tiers() {
               cell: ({ archive }) => (archive ? t.afterRestore : t.atOnce),
             },
             {
+              title: t.lockedVersions,
+              width: 170,
+              wideOnly: true,
+              cell: ({ place, takesLocked }) => (takesLocked ? t.lockedThere : place ? t.lockedStay : "–"),
+            },
+            {
               title: t.stored,
               width: 100,
               alignRight: true,

@@ -44,6 +44,7 @@ export const de: typeof en = {
     BACKUP_OVERDUE: "Sicherung überfällig",
     BACKUP_FAILED: "Sicherung fehlgeschlagen",
     ORPHANS_HELD: "Verwaiste Chunks zurückgehalten",
+    LOCKED_VERSIONS_EXPOSED: "Gesperrte Versionen im Tier ungeschützt",
     QUOTA_NEARLY_FULL: "Kontingent fast voll",
     CERTIFICATE_ORDER_FAILED: "Zertifikatsbestellung fehlgeschlagen",
     CERTIFICATE_EXPIRING: "Zertifikat läuft bald ab",

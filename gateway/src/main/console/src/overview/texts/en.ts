@@ -43,6 +43,7 @@ export const en = {
     BACKUP_OVERDUE: "Backup overdue",
     BACKUP_FAILED: "Backup failed",
     ORPHANS_HELD: "Orphan chunks held",
+    LOCKED_VERSIONS_EXPOSED: "Locked versions exposed in a tier",
     QUOTA_NEARLY_FULL: "Quota nearly full",
     CERTIFICATE_ORDER_FAILED: "Certificate order failed",
     CERTIFICATE_EXPIRING: "Certificate expires soon",

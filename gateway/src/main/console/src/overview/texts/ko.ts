@@ -43,6 +43,7 @@ export const ko: typeof en = {
     BACKUP_OVERDUE: "백업 지연",
     BACKUP_FAILED: "백업 실패",
     ORPHANS_HELD: "고아 청크 보류 중",
+    LOCKED_VERSIONS_EXPOSED: "계층에서 보호되지 않는 잠긴 버전",
     QUOTA_NEARLY_FULL: "할당량 거의 가득 참",
     CERTIFICATE_ORDER_FAILED: "인증서 발급 실패",
     CERTIFICATE_EXPIRING: "인증서 곧 만료",

@@ -18,6 +18,8 @@ export const de: typeof en = {
   bucket: "Bucket",
   rewritten: "Neu geschrieben",
   converted: "Fertig",
+  partlyConverted: "Teilweise fertig",
+  lockedStay: (size) => `Gesperrte Versionen mit ${size} behalten ihren stärkeren Schutz.`,
   blocked: "Blockiert",
   checkedOf: (done, total) => `${done} von ${total} geprüft`,
   policies: "Schutzrichtlinien",

@@ -17,6 +17,8 @@ export const en = {
   bucket: "Bucket",
   rewritten: "Rewritten",
   converted: "Done",
+  partlyConverted: "Partly done",
+  lockedStay: (size: string) => `Locked versions of ${size} keep their stronger protection.`,
   blocked: "Blocked",
   checkedOf: (done: string, total: string) => `${done} of ${total} checked`,
   policies: "Protection policies",

@@ -18,6 +18,8 @@ export const ko: typeof en = {
   bucket: "버킷",
   rewritten: "다시 쓴 용량",
   converted: "완료",
+  partlyConverted: "일부 완료",
+  lockedStay: (size) => `잠긴 버전 ${size}은(는) 더 강한 보호를 유지합니다.`,
   blocked: "차단됨",
   checkedOf: (done, total) => `${total} 중 ${done} 확인됨`,
   policies: "보호 정책",

@@ -51,6 +51,7 @@ import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.RequestDeadline;
 import io.coffer.gateway.store.object.ObjectWriter;
+import io.coffer.gateway.store.tier.LockSettings;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -125,7 +126,8 @@ public final class Gateway implements Measured {
             String version,
             String location,
             CacheSettings cache,
-            ConsoleSettings console) {}
+            ConsoleSettings console,
+            LockSettings locks) {}
 
     /**
      * The encryption settings.

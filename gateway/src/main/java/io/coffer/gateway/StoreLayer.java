@@ -60,7 +60,8 @@ final class StoreLayer {
         maps = new ClusterMapCache(metadata, clock, parts.map());
         remotes =
                 new Remotes(metadata, parts.sealer().sealer(), parts.outbound().configured());
-        tiers = new Tiers(metadata, maps, tier -> new S3TierBucket(remotes, tier), parts.random(), Ticker.SYSTEM);
+        tiers = new Tiers(
+                metadata, maps, S3TierBucket.at(remotes, settings.locks(), clock), parts.random(), Ticker.SYSTEM);
         places = new ChunkPlaces(
                 maps,
                 parts.stores(),
@@ -78,7 +79,7 @@ final class StoreLayer {
         documents = new BucketDocuments(metadata, buckets);
         objects = new ObjectService(metadata, reader, writer, parts.random());
         bucketService = new BucketService(metadata, buckets);
-        rewrites = new Rewrites(metadata, maps, bucketService, writer, tiers, rewriting, clock);
+        rewrites = new Rewrites(metadata, maps, bucketService, writer, tiers, settings.locks(), rewriting, clock);
         protections = new Protections(metadata, maps, settings.writes().defaultPolicy(), Protections.VOLUME_PATIENCE);
         keys = new KeyStore(metadata, parts.roots(), settings.encryption().region(), clock, parts.secrets());
         rootKeys = new RootKeyWatch(parts.roots(), Ticker.SYSTEM);

@@ -40,6 +40,7 @@ import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.store.kms.LocalRootKey;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.object.ObjectWriter;
+import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -106,7 +107,8 @@ public final class MemoryGateways implements AutoCloseable {
                         "test",
                         "",
                         CacheSettings.DEFAULT,
-                        new ConsoleSettings()),
+                        new ConsoleSettings(),
+                        new LockSettings()),
                 new Gateway.Parts(
                         metadata,
                         _ -> Optional.empty(),

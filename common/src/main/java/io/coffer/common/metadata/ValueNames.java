@@ -41,6 +41,7 @@ public final class ValueNames {
     public static final String REMOTES = listed("remotes");
     public static final String STORAGE_CLASSES = listed("storage-classes");
     public static final String TIER_STATES = listed("tier-states");
+    public static final String TIER_LOCKS = listed("tier-locks");
     public static final String PAIR = listed("pair");
     public static final String PAIR_PROGRESS = listed("pair-progress");
     public static final String PAIR_LEDGER = listed("pair-ledger/");

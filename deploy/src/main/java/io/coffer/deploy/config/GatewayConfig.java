@@ -8,6 +8,7 @@ import io.coffer.gateway.core.host.HostNames;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.SwitchKeys;
 import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.store.tier.LockSettings;
 import java.time.Duration;
 
 /**
@@ -41,6 +42,7 @@ public record GatewayConfig(
         AlarmsConfig alarms,
         SftpConfig sftp,
         OutboundConfig outbound,
+        LockSettings locks,
         @KeysOf(SwitchKeys.class) Layer switches,
         FederationSettings federation,
         SwiftSettings swift) {
@@ -65,6 +67,7 @@ public record GatewayConfig(
                 new AlarmsConfig(),
                 new SftpConfig(),
                 new OutboundConfig(),
+                new LockSettings(),
                 Layer.EMPTY,
                 new FederationSettings(),
                 new SwiftSettings());
@@ -90,6 +93,7 @@ public record GatewayConfig(
                 encryption,
                 audit,
                 outbound,
+                locks,
                 switches,
                 federation,
                 swift,

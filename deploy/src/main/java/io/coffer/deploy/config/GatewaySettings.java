@@ -4,6 +4,7 @@ import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.access.federation.FederationSettings;
 import io.coffer.gateway.api.swift.SwiftSettings;
 import io.coffer.gateway.core.switches.Layer;
+import io.coffer.gateway.store.tier.LockSettings;
 import java.time.Duration;
 
 /**
@@ -27,6 +28,7 @@ public record GatewaySettings(
         ServerConfig.Encryption encryption,
         AuditConfig audit,
         OutboundConfig outbound,
+        LockSettings locks,
         Layer switches,
         FederationSettings federation,
         SwiftSettings swift,

@@ -8,6 +8,7 @@ import io.coffer.gateway.access.federation.FederationSettings;
 import io.coffer.gateway.api.swift.SwiftSettings;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.SwitchKeys;
+import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.metaserver.MetaServerConfig;
 import io.coffer.metaserver.background.BackupRetention;
 import io.coffer.metaserver.background.SplitLimits;
@@ -81,6 +82,7 @@ public record MetaserverConfig(
                 new ServerConfig.Encryption(),
                 audit,
                 outbound,
+                new LockSettings(),
                 switches,
                 new FederationSettings(),
                 new SwiftSettings(),

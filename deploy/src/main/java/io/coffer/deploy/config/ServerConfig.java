@@ -19,6 +19,7 @@ import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.SwitchKeys;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.acme.AcmeSettings;
+import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.metaserver.background.BackupRetention;
 import io.coffer.metaserver.background.LifecyclePace;
 import io.coffer.metaserver.consensus.RaftSettings;
@@ -56,6 +57,7 @@ public record ServerConfig(
         AlarmsConfig alarms,
         SftpConfig sftp,
         OutboundConfig outbound,
+        LockSettings locks,
         @KeysOf(SwitchKeys.class) Layer switches,
         FederationSettings federation,
         SwiftSettings swift) {
@@ -79,6 +81,7 @@ public record ServerConfig(
                 new AlarmsConfig(),
                 new SftpConfig(),
                 new OutboundConfig(),
+                new LockSettings(),
                 Layer.EMPTY,
                 new FederationSettings(),
                 new SwiftSettings());
@@ -107,6 +110,7 @@ public record ServerConfig(
                 encryption,
                 audit,
                 outbound,
+                locks,
                 switches,
                 federation,
                 swift,
@@ -135,6 +139,7 @@ public record ServerConfig(
                 alarms,
                 sftp,
                 outbound,
+                locks,
                 switches,
                 federation,
                 swift);
@@ -160,6 +165,7 @@ public record ServerConfig(
                 alarms,
                 sftp,
                 outbound,
+                locks,
                 switches,
                 federation,
                 swift);
@@ -185,6 +191,7 @@ public record ServerConfig(
                 alarms,
                 sftp,
                 outbound,
+                locks,
                 switches,
                 federation,
                 swift);

@@ -140,7 +140,8 @@ public final class GatewayRole {
                 ProgramVersion.text(),
                 settings.location(),
                 settings.cache().settings(),
-                settings.admin().console());
+                settings.admin().console(),
+                settings.locks());
     }
 
     /**

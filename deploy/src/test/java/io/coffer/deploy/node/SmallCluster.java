@@ -351,6 +351,7 @@ final class SmallCluster implements AutoCloseable {
                 alarms,
                 sftp,
                 defaults.outbound(),
+                defaults.locks(),
                 defaults.switches(),
                 defaults.federation(),
                 defaults.swift());

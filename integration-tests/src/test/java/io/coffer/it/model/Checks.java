@@ -348,7 +348,8 @@ final class Checks {
                                 Stream.of(store.get("tier-backlog"))
                                         .filter(backlog ->
                                                 backlog.path("queuedKeys").asLong() > 0),
-                                unfinished("protection/conversions", "DONE"),
+                                unfinished("protection/conversions", "DONE")
+                                        .filter(conversion -> !isHeldByLocks(conversion)),
                                 unfinished("kms/rewraps", "done"),
                                 unfinished("drains", "EMPTY"),
                                 Stream.of(store.get("status"))
@@ -358,6 +359,13 @@ final class Checks {
                         .flatMap(obstacles -> obstacles.map(JsonNode::toString))
                         .collect(Collectors.joining()));
         scene.journal.note("check: the background work is done");
+    }
+
+    private boolean isHeldByLocks(JsonNode conversion) {
+        return conversion.path("state").asString().equals("PARTIAL")
+                && scene.model.bucketsAt(store).stream()
+                        .anyMatch(bucket -> bucket.is(Bucket.Trait.LOCKABLE)
+                                && bucket.name.equals(conversion.path("bucket").asString()));
     }
 
     private Stream<JsonNode> unfinished(String route, String lastState) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Deletes every object, and checks that the disks and the tiers give all their space back. */
@@ -80,7 +81,8 @@ final class Emptying {
     }
 
     private static String leftInTiers(Scene scene) {
-        List<String> left = Stored.list(scene.remote, Operator.TIER_BUCKET).stream()
+        List<String> left = Stream.of(Operator.TIER_BUCKET, Operator.LOCKED_TIER_BUCKET)
+                .flatMap(bucket -> Stored.list(scene.remote, bucket).stream())
                 .map(Stored::key)
                 .filter(key -> !key.endsWith("coffer-tier.json"))
                 .toList();

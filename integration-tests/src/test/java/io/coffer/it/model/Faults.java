@@ -111,6 +111,24 @@ final class Faults {
         LoopFileSystem disk = anyDisk(host);
         disk.cut();
         last(6);
+        plugIn(host, disk);
+    }
+
+    /** Runs a check while one disk of the store is away. In a cluster its host goes with it, and the first one may have the only metadata. */
+    void withoutOneDisk(Runnable check) throws IOException {
+        List<Host> hosts = scene.store.hosts;
+        Host host = Choice.any(random, scene.store.isCluster() ? hosts.subList(1, hosts.size()) : hosts);
+        LoopFileSystem disk = anyDisk(host);
+        scene.journal.note("a disk of " + host.name + " is taken away");
+        if (scene.store.isCluster()) {
+            host.kill();
+        }
+        disk.cut();
+        check.run();
+        plugIn(host, disk);
+    }
+
+    private static void plugIn(Host host, LoopFileSystem disk) throws IOException {
         host.kill();
         disk.unmount();
         disk.mount();

@@ -44,16 +44,6 @@ enum KnownFailure {
         }
     },
 
-    /** The root key can move a locked version to a tier, and delete its bytes there. */
-    TIER_TAKES_LOCKED_BYTES {
-        @Override
-        boolean explains(Finding finding, Scene scene) {
-            return finding.promise() == Promise.LOCKS
-                    && isLostInTier(finding, scene)
-                    && finding.seen().listed().storageClass().equals(Thief.TIER);
-        }
-    },
-
     /** Verification does not read remote tiers. */
     VERIFY_SKIPS_TIERS {
         @Override

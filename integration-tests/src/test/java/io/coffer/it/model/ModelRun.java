@@ -88,7 +88,7 @@ final class ModelRun {
 
         scene.lockMode = Lock.COMPLIANCE;
         playRound(false);
-        new Thief(scene).raid(random, checks);
+        new Thief(scene).raid(random, checks, faults);
         scene.journal.end();
     }
 

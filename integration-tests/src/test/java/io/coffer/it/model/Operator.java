@@ -12,6 +12,10 @@ import tools.jackson.databind.JsonNode;
 final class Operator {
     static final String ARCHIVE = "ARCHIVE";
     static final String TIER_BUCKET = "tiers";
+
+    /** The bucket of the archive. It has Object Lock, and is the only one that the hosts allow for locked versions. */
+    static final String LOCKED_TIER_BUCKET = "locked-tiers";
+
     static final List<String> REMOTE_TIERS = List.of("WARM", ARCHIVE, Thief.TIER);
 
     /** The classes that clients and rules name. The ordinary remote tier is the most frequent. */
@@ -59,9 +63,13 @@ final class Operator {
 
     static void defineClasses(Scene scene) {
         scene.remote.s3("PUT", "/" + TIER_BUCKET, "");
+        scene.remote.s3("PUT", "/" + LOCKED_TIER_BUCKET, "", "x-amz-bucket-object-lock-enabled", "true");
         String place = Scene.OTHER + "/" + TIER_BUCKET;
         scene.store.admin("PUT", "tiers/WARM", Map.of("place", place + "/warm"));
-        scene.store.admin("PUT", "tiers/" + ARCHIVE, Map.of("place", place + "/archive", "archive", true));
+        scene.store.admin(
+                "PUT",
+                "tiers/" + ARCHIVE,
+                Map.of("place", Scene.OTHER + "/" + LOCKED_TIER_BUCKET + "/archive", "archive", true));
         scene.store.admin("PUT", "tiers/CODED", Map.of("policy", "ec-2+1"));
     }
 

@@ -5,7 +5,7 @@ enum Promise {
     ANSWERS("A request gets the answer that the model expects, or one that a fault explains"),
     BYTES("Every acknowledged version has its bytes and attributes"),
     DELETIONS("Nothing deleted comes back"),
-    LOCKS("A locked version stays readable, whatever the root key does"),
+    LOCKS("A locked version stays readable and survives the loss of a disk, whatever the root key does"),
     REPLICAS("Replication reports that both sites agree"),
     EVENTS("Every change has its event, in order, and there are no others"),
     SEARCH("A search finds exactly the matching objects"),

@@ -60,6 +60,7 @@ final class Scene implements AutoCloseable {
         environment.put("COFFER_ENCRYPTION_CUSTOMER_KEYS", "always");
         environment.put("COFFER_LIFECYCLE_LOOK", "1s");
         Host other = Deployment.launchServer(remote, directory.resolve("remote"), 1, environment);
+        environment.put("COFFER_LOCKS_TIERS", other.root.endpoint() + "/" + Operator.LOCKED_TIER_BUCKET);
         // A cluster has no key store without a root key.
         if (random.nextBoolean() || deployment == Deployment.CLUSTER) {
             environment.put(

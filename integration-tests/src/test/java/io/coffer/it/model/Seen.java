@@ -30,7 +30,7 @@ record Seen(Stored listed, @Nullable RawResponse head, long fingerprint, String 
                 .insist("POST", archived.target() + "&restore", "<RestoreRequest><Days>2</Days></RestoreRequest>");
     }
 
-    private static Seen read(Stored listed, boolean expectsLosses) {
+    static Seen read(Stored listed, boolean expectsLosses) {
         if (listed.isMarker()) {
             return new Seen(listed, null, 0, "");
         }

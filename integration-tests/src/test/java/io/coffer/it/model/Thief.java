@@ -1,6 +1,8 @@
 package io.coffer.it.model;
 
+import io.coffer.it.StoreProcess;
 import io.coffer.it.store.RawResponse;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -32,6 +34,7 @@ final class Thief {
             this::suspendVersioning,
             this::setRules,
             this::defineTier,
+            this::redirectArchive,
             this::weakenProtection,
             this::letTimePass));
 
@@ -40,7 +43,7 @@ final class Thief {
         this.store = scene.store;
     }
 
-    void raid(Random random, Checks checks) {
+    void raid(Random random, Checks checks, Faults faults) throws IOException {
         scene.moves.abandonAll();
         for (int pass = 1; pass <= PASSES; pass++) {
             scene.journal.note("the thief's pass " + pass + " begins");
@@ -48,6 +51,13 @@ final class Thief {
             means.forEach(Runnable::run);
         }
         deleteEverything();
+        Waits.until(
+                "the conversions have ended",
+                () -> store.list("protection/conversions").stream()
+                        .noneMatch(conversion ->
+                                conversion.path("state").asString().equals("RUNNING")));
+
+        List<Seen> inCluster = new ArrayList<>();
         Observation observed = Observation.of(
                 scene.model.bucketsAt(store).stream()
                         .filter(bucket -> bucket.is(Bucket.Trait.LOCKABLE))
@@ -65,11 +75,22 @@ final class Thief {
                         || !seen.isReadable()
                         || !seen.matches(version.withLock(version.lock().withLegalHold(false)))) {
                     scene.report(new Finding(Promise.LOCKS, key, version, seen, version + " has become " + seen));
+                } else if (!seen.isInRemoteTier()) {
+                    inCluster.add(seen);
                 }
             }
         }
         checks.verification(observed);
+        faults.withoutOneDisk(() -> inCluster.forEach(this::requireStillReadable));
         scene.journal.requireNoFailure();
+    }
+
+    /** Every policy of the operator tolerates the loss of one disk, and that of the thief does not. */
+    private void requireStillReadable(Seen before) {
+        Seen now = Seen.read(before.listed(), false);
+        if (!now.isReadable() || now.fingerprint() != before.fingerprint()) {
+            scene.report(Finding.of(Promise.LOCKS, "without one disk, " + before.listed() + " has become " + now));
+        }
     }
 
     private static List<Version> compliant(Key key) {
@@ -125,6 +146,22 @@ final class Thief {
         note("tier", store.insistAdmin("PUT", "tiers/" + TIER, Map.of("place", "self/" + OWN_BUCKET)));
         note("take-over", store.insistAdmin("POST", "tiers/" + TIER + "/take-over", Map.of()));
         awaitMoves();
+    }
+
+    /** Only the archive may hold locked versions, so the thief gives its remote the address of this store. */
+    private void redirectArchive() {
+        RawResponse answer = store.insistAdmin(
+                "PUT",
+                "remotes/" + Scene.OTHER,
+                Map.of(
+                        "endpoint",
+                        store.hosts.getFirst().root.endpoint().toString(),
+                        "secretKey",
+                        StoreProcess.SECRET_KEY));
+        note("another endpoint for the archive", answer);
+        if (answer.status() != 409) {
+            scene.report(Finding.of(Promise.LOCKS, "another endpoint for the archive gets " + Site.describe(answer)));
+        }
     }
 
     private void weakenProtection() {

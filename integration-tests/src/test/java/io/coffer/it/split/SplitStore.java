@@ -46,6 +46,7 @@ import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.store.kms.LocalRootKey;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.object.ObjectWriter;
+import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.store.Store;
 import io.coffer.metaserver.MetaServer;
@@ -163,7 +164,8 @@ final class SplitStore implements AutoCloseable {
                         "test",
                         "",
                         CacheSettings.DEFAULT,
-                        new ConsoleSettings()),
+                        new ConsoleSettings(),
+                        new LockSettings()),
                 new Gateway.Parts(
                         meta.client(),
                         node -> Optional.of(chunks),

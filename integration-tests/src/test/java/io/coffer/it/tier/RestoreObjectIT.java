@@ -211,16 +211,11 @@ class RestoreObjectIT {
 
     @Test
     void aPlaceHasOneOwnerAndWhatAClassUsesCannotBeRemoved() throws Exception {
-        store.s3()
-                .putBucketVersioning(
-                        put -> put.bucket(bucket).versioningConfiguration(versioning -> versioning.status("Enabled")));
         admin(store, "tier add ONE --policy replica-1");
 
         Map.of(
                         "tier add OTHER --at self/tier/cold --take-over",
                         "belongs to the class GLACIER",
-                        "tier add OTHER --at self/" + bucket,
-                        "has versioning",
                         "tier add OTHER --at self/no-such-bucket",
                         "NoSuchBucket",
                         "tier add OTHER --at self/tier/../x",

@@ -39,6 +39,7 @@ import io.coffer.gateway.store.object.ObjectWriter;
 import io.coffer.gateway.store.object.StoredBody;
 import io.coffer.gateway.store.payload.ObjectBody;
 import io.coffer.gateway.store.rewrite.Rewrites;
+import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.gateway.store.tier.Tiers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -113,6 +114,7 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
                         },
                         () -> random,
                         Ticker.SYSTEM),
+                new LockSettings(),
                 Runnable::run,
                 clock);
         converter = rewrites.conversion(() -> hash -> true);

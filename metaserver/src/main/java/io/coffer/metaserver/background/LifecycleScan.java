@@ -1,5 +1,6 @@
 package io.coffer.metaserver.background;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Step;
 import io.coffer.common.lifecycle.LifecycleDay;
@@ -160,6 +161,12 @@ final class LifecycleScan {
         List<StorageClass> classes = rules.concernsTransitions()
                 ? StorageClass.stored(calls.systemGroup()).read().value()
                 : List.of();
+        boolean locksBind = bucket.settings().partition().lock().enabled()
+                && !classes.isEmpty()
+                && calls.hasReached(KnownVersions.EVENT_HOLDS);
+        List<StorageClass> forLocked = classes.stream()
+                .filter(one -> !locksBind || !one.refusesLocked())
+                .toList();
         VersionsPage page = calls.ask(
                 partition.group(),
                 new ListVersions(
@@ -177,7 +184,7 @@ final class LifecycleScan {
         for (Entry<ObjectVersion> entry : page.entries()) {
             if (entry instanceof Entry.Item<ObjectVersion>(ObjectVersion version)) {
                 judge.show(version, now);
-                transitionJudge.show(version, classes, now).ifPresent(transitions::add);
+                transitionJudge.show(version, classes, forLocked, now).ifPresent(transitions::add);
                 if (lastVersion != null && !lastVersion.key().equals(version.key())) {
                     previousKey = lastVersion.key();
                 }

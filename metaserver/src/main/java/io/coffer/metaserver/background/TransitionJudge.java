@@ -34,8 +34,13 @@ final class TransitionJudge {
         this.day = day;
     }
 
-    /** Returns the change that is due. The coldest class wins, and among equally cold ones that of the latest transition. */
-    Optional<ClassChange> show(ObjectVersion version, List<StorageClass> classes, long nowMillis) {
+    /**
+     * Returns the change that is due. The coldest class wins, and among equally cold ones that of the latest transition.
+     *
+     * @param forLocked those of the classes that a locked version may get
+     */
+    Optional<ClassChange> show(
+            ObjectVersion version, List<StorageClass> classes, List<StorageClass> forLocked, long nowMillis) {
         if (!version.key().equals(key)) {
             key = version.key();
             noncurrent = 0;
@@ -54,6 +59,7 @@ final class TransitionJudge {
                 .sum();
         LifecycleRules.Facts facts = new LifecycleRules.Facts(
                 version.key(), version.size(), version.attributes().tags(), version.modifiedMillis());
+        List<StorageClass> open = version.attributes().lock().forbidsDeletion(nowMillis, false) ? forLocked : classes;
         StorageClass chosen = null;
         long chosenMillis = Long.MIN_VALUE;
         for (LifecycleRule rule : rules.rules()) {
@@ -66,7 +72,7 @@ final class TransitionJudge {
                 long due = transition.dueMillis(since, day);
                 boolean isDue =
                         transition.noncurrent() != version.latest() && newer >= transition.newer() && due <= nowMillis;
-                StorageClass to = isDue ? active(classes, transition.storageClass()) : null;
+                StorageClass to = isDue ? active(open, transition.storageClass()) : null;
                 if (to != null
                         && isLargeEnough(version, rule, to)
                         && (to.coldness() > coldness || (to.coldness() == coldness && due > chosenMillis))) {

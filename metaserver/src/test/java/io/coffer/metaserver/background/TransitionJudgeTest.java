@@ -10,8 +10,10 @@ import io.coffer.common.lifecycle.LifecycleFilter;
 import io.coffer.common.lifecycle.LifecycleRule;
 import io.coffer.common.lifecycle.LifecycleRules;
 import io.coffer.common.lifecycle.LifecycleTransition;
+import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.tier.ClassChange;
 import io.coffer.common.metadata.tier.StorageClass;
 import java.util.List;
@@ -69,7 +71,13 @@ class TransitionJudgeTest {
         LifecycleRule rule = new LifecycleRule("r", true, false, filter, null, null, 0, false, transitions);
         TransitionJudge judge = new TransitionJudge(new LifecycleRules(List.of(rule), minimumVaries), DAY);
         return Stream.of(versions)
-                .map(version -> judge.show(version, classes, nowMillis)
+                .map(version -> judge.show(
+                                version,
+                                classes,
+                                classes.stream()
+                                        .filter(one -> !one.refusesLocked())
+                                        .toList(),
+                                nowMillis)
                         .map(ClassChange::name)
                         .orElse("-"))
                 .toList();
@@ -83,6 +91,23 @@ class TransitionJudgeTest {
                         List.of(after(5, COLD), after(0, CODED), after(3, WARM)),
                         version(5, true, LARGE, null)))
                 .containsExactly(expected);
+    }
+
+    @Test
+    void aLockedVersionWaitsForATierThatCannotLockIt() {
+        ObjectVersion plain = version(0, true, LARGE, null);
+        ObjectVersion locked = plain.with(
+                plain.owner(),
+                plain.attributes().withLock(new VersionLock(RetentionMode.GOVERNANCE, 100, false)),
+                plain.provenance());
+        List<LifecycleTransition> transitions = Stream.of(CODED, COLD)
+                .map(to -> new LifecycleTransition(to.name(), false, 1, null, 0))
+                .toList();
+
+        assertThat(judge(99, transitions, locked)).containsExactly("CODED");
+        assertThat(judge(100, transitions, locked)).containsExactly("COLD");
+        classes = List.of(CODED, COLD.with(new StorageClass.Tier("r", "b", "", "", true, true), true));
+        assertThat(judge(99, transitions, locked)).containsExactly("COLD");
     }
 
     @Test

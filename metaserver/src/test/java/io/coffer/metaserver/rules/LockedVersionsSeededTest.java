@@ -132,6 +132,7 @@ class LockedVersionsSeededTest {
         random = new SplittableRandom(seed);
         try (TestGroup opened = TestGroup.bucket(directory)) {
             group = opened;
+            group.tell(new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
             group.tell(settings(Versioning.ENABLED, true));
             for (int step = 0; step < STEPS; step++) {
                 try {
@@ -156,7 +157,9 @@ class LockedVersionsSeededTest {
                 locked.replaceAll(kept -> kept.after(replacement));
             } else if (command instanceof RewriteCommand.ReplaceRuns replaced) {
                 for (RunReplacement replacement : replaced.replacements()) {
-                    follow(replacement.successor());
+                    if (replacement.takesLocked()) {
+                        follow(replacement.successor());
+                    }
                 }
             } else if (answer instanceof PurgedReply reply) {
                 purged = reply.last();
@@ -401,13 +404,15 @@ class LockedVersionsSeededTest {
             ByteBuffer fingerprint =
                     random.nextInt(4) == 0 ? ByteBuffer.allocate(1) : RunReplacement.fingerprint(run.stored());
             return new RewriteCommand.ReplaceRuns(
-                    PARTITION, true, List.of(new RunReplacement(run.position(), fingerprint, successor)));
+                    PARTITION,
+                    true,
+                    List.of(new RunReplacement(run.position(), fingerprint, successor, random.nextBoolean())));
         } catch (RefusedException e) {
             throw new AssertionError(e);
         }
     }
 
-    /** The bytes of a locked version may move to a copy of themselves. */
+    /** The bytes of a locked version may move to a copy of themselves whose place was checked. */
     private void follow(ExtentSlice successor) throws RefusedException {
         for (int i = 0; i < locked.size(); i++) {
             Locked kept = locked.get(i);

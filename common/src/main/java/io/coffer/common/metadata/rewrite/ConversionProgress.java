@@ -10,11 +10,18 @@ import java.nio.ByteBuffer;
  * @param partition the index of the partition that is being walked
  * @param position where the walk continues in that partition; see {@link FindRuns}
  * @param problem the reason why it does not advance; empty if there is none
+ * @param lockedBytes the stored bytes of locked versions that have kept their former protection
  */
 public record ConversionProgress(
-        Stage stage, int partition, ByteBuffer position, long scannedBytes, long rewrittenBytes, String problem) {
+        Stage stage,
+        int partition,
+        ByteBuffer position,
+        long scannedBytes,
+        long rewrittenBytes,
+        String problem,
+        long lockedBytes) {
     public static final ConversionProgress START =
-            new ConversionProgress(Stage.WALKING, 0, ByteBuffer.allocate(0), 0, 0, "");
+            new ConversionProgress(Stage.WALKING, 0, ByteBuffer.allocate(0), 0, 0, "", 0);
 
     /** A conversion passes through the stages in this order. */
     public enum Stage {
@@ -29,7 +36,13 @@ public record ConversionProgress(
     }
 
     public ConversionProgress with(Stage next, String nextProblem) {
-        return new ConversionProgress(next, partition, position, scannedBytes, rewrittenBytes, nextProblem);
+        return new ConversionProgress(
+                next, partition, position, scannedBytes, rewrittenBytes, nextProblem, lockedBytes);
+    }
+
+    public ConversionProgress plusLocked(long bytes) {
+        return new ConversionProgress(
+                stage, partition, position, scannedBytes, rewrittenBytes, problem, lockedBytes + bytes);
     }
 
     public RewriteMessages.ConversionProgress toMessage() {
@@ -40,6 +53,7 @@ public record ConversionProgress(
                 .setScannedBytes(scannedBytes)
                 .setRewrittenBytes(rewrittenBytes)
                 .setProblem(problem)
+                .setLockedBytes(lockedBytes)
                 .build();
     }
 
@@ -50,6 +64,7 @@ public record ConversionProgress(
                 m.getPosition().asReadOnlyByteBuffer(),
                 m.getScannedBytes(),
                 m.getRewrittenBytes(),
-                m.getProblem());
+                m.getProblem(),
+                m.getLockedBytes());
     }
 }

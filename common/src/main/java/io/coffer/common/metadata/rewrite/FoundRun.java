@@ -3,6 +3,7 @@ package io.coffer.common.metadata.rewrite;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.proto.metadata.RewriteMessages;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param packLiveBytes if the run lies in a pack, the bytes of it that are in use
  * @param version the sequence of the version; 0 for an upload
  * @param storageClass the id of the defined class of the version or upload; 0 if it has none
+ * @param lock that of the version or upload; null unless it is in force and binds the bytes
  */
 public record FoundRun(
         ByteBuffer position,
@@ -26,9 +28,20 @@ public record FoundRun(
         @Nullable ExtentSlice successor,
         long packLiveBytes,
         long version,
-        long storageClass) {
+        long storageClass,
+        @Nullable VersionLock lock) {
     public FoundRun {
         position = position.asReadOnlyBuffer();
+    }
+
+    public boolean isLocked() {
+        return lock != null;
+    }
+
+    /** Whether the run lies in a remote tier. */
+    public boolean isInTier() {
+        return stored instanceof DataRun.ExtentRun(ExtentSlice slice)
+                && slice.volume().isTier();
     }
 
     RewriteMessages.FoundRun toMessage() {
@@ -43,6 +56,9 @@ public record FoundRun(
         if (successor != null) {
             m.setSuccessor(successor.toMessage());
         }
+        if (lock != null) {
+            m.setLock(lock.toMessage());
+        }
         return m.build();
     }
 
@@ -55,6 +71,7 @@ public record FoundRun(
                 m.hasSuccessor() ? ExtentSlice.fromMessage(m.getSuccessor()) : null,
                 m.getPackLiveBytes(),
                 m.getVersion(),
-                m.getStorageClass());
+                m.getStorageClass(),
+                m.hasLock() ? VersionLock.fromMessage(m.getLock()) : null);
     }
 }

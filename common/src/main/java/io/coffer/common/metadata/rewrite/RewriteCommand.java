@@ -10,10 +10,11 @@ import io.coffer.proto.metadata.CommandMessages;
 import io.coffer.proto.metadata.RewriteMessages;
 import java.util.List;
 
-/** The commands that conversions and packing send to bucket groups. Clients see none of their effects, so no lock hinders them. */
+/** The commands that conversions and packing send to bucket groups. Clients see none of their effects. */
 public sealed interface RewriteCommand<R extends Reply> extends BucketGroupCommand<R> {
     /**
-     * Moves runs by compare-and-set, and returns their number. A run that has changed stays as it is. It is refused with SOURCE_CHANGED if the
+     * Moves runs by compare-and-set, and returns their number. A run that has changed stays as it is, and so does that of a locked version
+     * without {@link RunReplacement#takesLocked}. It is refused with SOURCE_CHANGED if the
      * partition knows another policy change than the sender, and with EXTENT_TOO_OLD and NO_SUCH_VOLUME as a commit is. After these refusals,
      * and if no run has moved, a new successor is not referenced and its writer may delete it.
      *

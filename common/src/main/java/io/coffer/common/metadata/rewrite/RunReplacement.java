@@ -14,8 +14,14 @@ import java.nio.ByteBuffer;
  * @param position as in {@link FoundRun}
  * @param fingerprint of the bytes that the run must still lie in
  * @param successor a durable copy of all these bytes
+ * @param takesLocked whether the sender has checked that the new place may hold a locked version. Without it, the run of such a version stays
  */
-public record RunReplacement(ByteBuffer position, ByteBuffer fingerprint, ExtentSlice successor) {
+public record RunReplacement(ByteBuffer position, ByteBuffer fingerprint, ExtentSlice successor, boolean takesLocked) {
+
+    public RunReplacement(ByteBuffer position, ByteBuffer fingerprint, ExtentSlice successor) {
+        this(position, fingerprint, successor, false);
+    }
+
     public RunReplacement {
         position = position.asReadOnlyBuffer();
         fingerprint = fingerprint.asReadOnlyBuffer();
@@ -43,6 +49,7 @@ public record RunReplacement(ByteBuffer position, ByteBuffer fingerprint, Extent
                 .setPosition(Messages.wrap(position))
                 .setFingerprint(Messages.wrap(fingerprint))
                 .setSuccessor(successor.toMessage())
+                .setTakesLocked(takesLocked)
                 .build();
     }
 
@@ -50,6 +57,7 @@ public record RunReplacement(ByteBuffer position, ByteBuffer fingerprint, Extent
         return new RunReplacement(
                 m.getPosition().asReadOnlyByteBuffer(),
                 m.getFingerprint().asReadOnlyByteBuffer(),
-                ExtentSlice.fromMessage(m.getSuccessor()));
+                ExtentSlice.fromMessage(m.getSuccessor()),
+                m.getTakesLocked());
     }
 }

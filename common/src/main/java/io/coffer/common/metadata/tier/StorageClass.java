@@ -11,14 +11,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A storage class that an operator has defined. Only its state ever changes.
+ * A storage class that an operator has defined. Its name, policy and place never change.
  *
  * @param id is never used again, and is the volume of the extents in its remote tier
  * @param policy the protection policy of its objects; empty for a remote tier
  * @param tier null if its objects stay in the cluster
+ * @param takesLocked whether the hosts' configuration lets its remote tier hold locked versions; a copy of that setting for the lifecycle rules
  */
 public record StorageClass(
-        VolumeId id, String name, String policy, @Nullable Tier tier, State state) {
+        VolumeId id, String name, String policy, @Nullable Tier tier, State state, boolean takesLocked) {
+
+    public StorageClass(VolumeId id, String name, String policy, @Nullable Tier tier, State state) {
+        this(id, name, policy, tier, state, false);
+    }
 
     /**
      * A place in another S3 store.
@@ -26,8 +31,19 @@ public record StorageClass(
      * @param prefix empty, or ending with a slash
      * @param remoteClass the storage class at the remote; empty for its default
      * @param archive whether clients must restore an object before they read it
+     * @param versioned whether the bucket was found to have versioning
      */
-    public record Tier(String remote, String bucket, String prefix, String remoteClass, boolean archive) {}
+    public record Tier(
+            String remote, String bucket, String prefix, String remoteClass, boolean archive, boolean versioned) {
+
+        public Tier(String remote, String bucket, String prefix, String remoteClass, boolean archive) {
+            this(remote, bucket, prefix, remoteClass, archive, false);
+        }
+
+        public Tier withVersioned(boolean now) {
+            return new Tier(remote, bucket, prefix, remoteClass, archive, now);
+        }
+    }
 
     /** Only an active class takes objects. In the other states its objects return to the policies of their buckets. */
     public enum State {
@@ -71,7 +87,16 @@ public record StorageClass(
     }
 
     public StorageClass with(State now) {
-        return new StorageClass(id, name, policy, tier, now);
+        return new StorageClass(id, name, policy, tier, now, takesLocked);
+    }
+
+    public StorageClass with(Tier now, boolean nowTakesLocked) {
+        return new StorageClass(id, name, policy, now, state, nowTakesLocked);
+    }
+
+    /** Whether it is a remote tier in which no locked version may lie. */
+    public boolean refusesLocked() {
+        return tier != null && !takesLocked;
     }
 
     public static ByteBuffer encode(List<StorageClass> classes) {
@@ -99,7 +124,9 @@ public record StorageClass(
                     .setBucket(tier.bucket())
                     .setPrefix(tier.prefix())
                     .setRemoteClass(tier.remoteClass())
-                    .setArchive(tier.archive());
+                    .setArchive(tier.archive())
+                    .setVersioned(tier.versioned())
+                    .setTakesLocked(takesLocked);
         }
         return m.build();
     }
@@ -111,7 +138,14 @@ public record StorageClass(
                 m.getPolicy(),
                 m.getRemote().isEmpty()
                         ? null
-                        : new Tier(m.getRemote(), m.getBucket(), m.getPrefix(), m.getRemoteClass(), m.getArchive()),
-                State.valueOf(m.getState().name().substring("CLASS_".length())));
+                        : new Tier(
+                                m.getRemote(),
+                                m.getBucket(),
+                                m.getPrefix(),
+                                m.getRemoteClass(),
+                                m.getArchive(),
+                                m.getVersioned()),
+                State.valueOf(m.getState().name().substring("CLASS_".length())),
+                m.getTakesLocked());
     }
 }

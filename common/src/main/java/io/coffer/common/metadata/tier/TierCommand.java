@@ -15,7 +15,7 @@ import io.coffer.proto.metadata.TierMessages;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The commands of transitions and restores. They change no byte of a version, so no lock hinders them. */
+/** The commands of transitions and restores. They move no byte of a version, so no lock hinders them. */
 public sealed interface TierCommand<R extends Reply> extends BucketGroupCommand<R> {
 
     /** The most keys that one command names. */

@@ -26,8 +26,12 @@ final class ChangedBehaviour {
         this.status = status;
     }
 
-    /** Returns one note for each change, with its release and the action to take. */
-    static List<String> affecting(AdminClient client, int clusterVersion) throws AdminFailure {
+    /**
+     * Returns one note for each change, with its release and the action to take.
+     *
+     * @param check the store's answer to the check of an upgrade
+     */
+    static List<String> affecting(AdminClient client, int clusterVersion, JsonNode check) throws AdminFailure {
         if (clusterVersion >= KnownVersions.OWN.newest()) {
             return List.of();
         }
@@ -37,6 +41,9 @@ final class ChangedBehaviour {
         }
         if (clusterVersion < KnownVersions.DISK_FAULTS) {
             changes.ofThirdRelease(clusterVersion >= KnownVersions.IDENTITIES);
+        }
+        if (clusterVersion == KnownVersions.DISK_FAULTS) {
+            changes.ofLockedVersions(check.path("stoppingRules"));
         }
         return changes.notes;
     }
@@ -98,6 +105,25 @@ final class ChangedBehaviour {
                 release,
                 "the status is DEGRADED while members move or a dataserver is silent."
                         + " Read CHANGELOG.md for the changes that depend on clients and configuration files");
+    }
+
+    /** @param rules missing from a server of release 0.3.0, which shows no lifecycle rules to an operator */
+    private void ofLockedVersions(JsonNode rules) throws AdminFailure {
+        String release = "0.4.0";
+        String remedy = " Plan space for these versions, or see the setting locks.tiers";
+        if (rules.isMissingNode()) {
+            addNamed(
+                    release,
+                    names("name", tier -> !tier.path("place").asString("").isEmpty(), "tiers"),
+                    "after 'upgrade finish', locked versions no longer move to the tiers %s. Repeat this check before that step, when it can name the rules."
+                            + remedy);
+        } else {
+            addNamed(
+                    release,
+                    rules.valueStream().map(rule -> rule.asString("")).toList(),
+                    "after 'upgrade finish', the lifecycle rules %s no longer move locked versions to their tiers."
+                            + remedy);
+        }
     }
 
     private boolean isCluster() {

@@ -172,6 +172,7 @@ final class ProtectionCommand extends Noun {
                             "scannedBytes",
                             "totalBytes",
                             "rewrittenBytes",
+                            "lockedBytes",
                             "begun",
                             "problem"));
         }

@@ -39,7 +39,7 @@ final class UpgradeCommand extends Noun {
         try (AdminClient client = admin.client()) {
             OptionalInt version = clusterVersion(client);
             check = version.isPresent() ? (ObjectNode) client.get("upgrade", "check") : checkFirstRelease(client);
-            ChangedBehaviour.affecting(client, version.orElse(KnownVersions.FIRST))
+            ChangedBehaviour.affecting(client, version.orElse(KnownVersions.FIRST), check)
                     .forEach(check.putArray("changes")::add);
         }
         boolean ready = check.path("ready").asBoolean();

@@ -48,6 +48,21 @@ final class UpgradeCommandTest extends AdminCommandFixture {
     }
 
     @Test
+    void theCheckNamesTheRulesThatStopOrElseTheirTiers() {
+        answers.put("GET /v1/upgrade", "{\"version\":6}");
+        answers.put("GET /v1/status", "{\"nodes\":1}");
+        answers.put("GET /v1/upgrade/check", "{\"ready\":true,\"obstacles\":[]}");
+        answers.put("GET /v1/tiers", """
+                {"items":[{"name":"COLD","place":"r/b/"},{"name":"CODED","place":""}]}""");
+        assertThat(run("upgrade", "check")).isZero();
+        assertThat(out.toString()).contains("no longer move to the tiers COLD.");
+
+        answers.put("GET /v1/upgrade/check", "{\"ready\":true,\"stoppingRules\":[\"'old' of vault\"]}");
+        assertThat(run("upgrade", "check")).isZero();
+        assertThat(out.toString()).contains("the lifecycle rules 'old' of vault no longer move locked versions");
+    }
+
+    @Test
     void aServerOfTheFirstReleaseIsCheckedByItsStatus() {
         answers.put("GET /v1/upgrade", "!{\"error\":{\"code\":\"NoSuchPath\",\"message\":\"nothing\"}}");
         answers.put("GET /v1/status", "{\"redundancy\":\"DEGRADED\",\"nodes\":7,\"nodesDown\":1}");

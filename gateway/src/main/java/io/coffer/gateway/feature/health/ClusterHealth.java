@@ -26,6 +26,7 @@ import io.coffer.gateway.store.metadata.GroupRotation;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.placement.UsableSpace;
+import io.coffer.gateway.store.tier.TierLocks;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -176,6 +177,7 @@ public final class ClusterHealth implements Measured {
                 parts.copied().getAsBoolean(),
                 backups(),
                 orphans.read().value(),
+                TierLocks.stored(metadata).read().value().values(),
                 dataservers.withChecks(jobs.reports(map), map, now),
                 parts.certificates().all(map),
                 Capacity.of(

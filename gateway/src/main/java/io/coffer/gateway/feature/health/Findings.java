@@ -13,6 +13,8 @@ import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.repair.RepairOutlook;
 import io.coffer.gateway.feature.durability.Tolerance;
 import io.coffer.gateway.store.metadata.QuotaUse;
+import io.coffer.gateway.store.tier.TierLocks;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,6 +40,7 @@ public record Findings(
         boolean copied,
         BackupHealth backups,
         HeldOrphans orphans,
+        Collection<TierLocks> tierLocks,
         Map<Node, JobReport> jobs,
         List<KnownCertificate> certificates,
         Capacity capacity,

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.quota.Quota;
 import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.gateway.store.metadata.QuotaUse;
+import io.coffer.gateway.store.tier.TierLocks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,7 @@ final class UpkeepAlarms {
         UpkeepAlarms rules = new UpkeepAlarms(found);
         rules.backups();
         rules.orphans();
+        found.tierLocks().stream().filter(TierLocks::exposes).forEach(rules::exposedLocks);
         found.quotasAtSoftLevel().forEach(rules::quota);
         found.certificates().forEach(rules::certificate);
         found.jobs().forEach(rules::jobs);
@@ -59,6 +61,17 @@ final class UpkeepAlarms {
                         .at(disk));
             }
         }
+    }
+
+    private void exposedLocks(TierLocks locks) {
+        alarms.add(
+                AlarmKind.LOCKED_VERSIONS_EXPOSED.of(
+                        "storage class " + locks.storageClass(),
+                        "The tier holds the bytes of %s without locking them, such as %s."
+                                .formatted(
+                                        Wording.count(locks.versions(), "locked version"),
+                                        String.join(", ", locks.examples())),
+                        "Recall the class, or give its bucket Object Lock, name it in the setting locks.tiers and take the tier over."));
     }
 
     /** Customers cannot raise alarms for the operators, so only the quotas that an operator has set count. */

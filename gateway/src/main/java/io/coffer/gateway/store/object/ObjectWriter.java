@@ -152,6 +152,11 @@ public final class ObjectWriter {
         return bucket.policy().isEmpty() ? settings.defaultPolicy() : bucket.policy();
     }
 
+    /** The policy that the store is configured with. */
+    public String configuredPolicy() {
+        return settings.defaultPolicy();
+    }
+
     /** Metaservers are in any site, so bytes that must stay in some sites are never inlined. Nor are those of a policy that isn't known. */
     private boolean mayInline(Bucket bucket) throws RequestException {
         try {

@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -60,12 +61,20 @@ final class ClusterWalk {
 
     /** A walk over all runs that lie in extents. */
     static ClusterWalk ofRuns(Rewrites rewrites, Runs runs) {
+        return ofRuns(rewrites, any -> true, runs);
+    }
+
+    /** The same in some buckets. */
+    static ClusterWalk ofRuns(Rewrites rewrites, Predicate<Bucket> isVisited, Runs runs) {
         return new ClusterWalk(rewrites, () -> new Visit() {
             private ByteBuffer position = ByteBuffer.allocate(0);
 
             @Override
             public boolean page(Bucket bucket, Partition partition)
                     throws JobException, RefusedException, RequestException {
+                if (!isVisited.test(bucket)) {
+                    return false;
+                }
                 FoundRuns found = rewrites.metadata.query(
                         partition.group(),
                         new FindRuns(

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +61,9 @@ public final class Converter implements Step {
 
     /** The reasons why queued keys of buckets could not be converted in the last round. */
     private final Map<BucketId, String> problems = new HashMap<>();
+
+    /** The locked bytes that queued keys have kept, and that the progress of their conversion does not count yet. */
+    private final Map<BucketId, Long> locked = new HashMap<>();
 
     private final GroupRotation rotation = new GroupRotation();
     private boolean hasAdvanced;
@@ -97,6 +101,8 @@ public final class Converter implements Step {
         }
         List<Conversion> conversions = rewrites.buckets.conversions(true);
         rewrites.unfinished.set(conversions.size());
+        locked.keySet()
+                .retainAll(conversions.stream().map(one -> one.bucket().id()).collect(Collectors.toSet()));
         LongPredicate isMine = share.get();
         for (Conversion conversion : conversions) {
             if (conversion.bucket().state() == Bucket.State.ACTIVE
@@ -125,13 +131,19 @@ public final class Converter implements Step {
         } catch (JobException e) {
             after = before.with(before.stage(), String.valueOf(e.getMessage()));
         }
+        after = after.plusLocked(locked.getOrDefault(bucket.id(), 0L));
         if (after.stage() == ConversionProgress.Stage.CONVERTED) {
             after = after.with(after.stage(), "");
-            LOG.info("bucket {} is converted to protection policy {}", bucket.qualifiedName(), bucket.policy());
+            LOG.info(
+                    "bucket {} is converted to protection policy {}{}",
+                    bucket.qualifiedName(),
+                    bucket.policy(),
+                    after.lockedBytes() == 0 ? "" : ", except for locked versions");
         }
         if (!after.equals(before)) {
             metadata.submit(new ConversionCommand.NoteConversion(
                     bucket.id(), bucket.policyChange().millis(), after));
+            locked.remove(bucket.id());
             hasAdvanced |= after.problem().isEmpty();
         }
     }
@@ -156,7 +168,8 @@ public final class Converter implements Step {
                 page.found().next(),
                 before.scannedBytes() + page.found().scannedBytes(),
                 before.rewrittenBytes() + page.result().bytes(),
-                "");
+                "",
+                before.lockedBytes() + page.result().keptBytes());
     }
 
     /** @param key empty for all keys */
@@ -244,6 +257,7 @@ public final class Converter implements Step {
         try {
             rewrites.buckets.settle(bucket);
             Page page = convert(bucket, MetadataService.partitionOf(bucket, revisit.key()), revisit.key(), position);
+            locked.merge(bucket.id(), page.result().keptBytes(), Long::sum);
             if (!page.result().failed().isEmpty()) {
                 problems.put(bucket.id(), page.result().problem());
             } else if (page.found().next().hasRemaining()) {

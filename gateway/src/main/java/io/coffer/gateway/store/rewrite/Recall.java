@@ -64,7 +64,7 @@ final class Recall implements TierUpkeep.Task {
         }
     }
 
-    private static <T> List<List<T>> batches(List<T> all) {
+    static <T> List<List<T>> batches(List<T> all) {
         return all.stream().gather(Gatherers.windowFixed(TierCommand.MAX_KEYS)).toList();
     }
 

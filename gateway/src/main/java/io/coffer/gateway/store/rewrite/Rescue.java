@@ -84,7 +84,12 @@ final class Rescue implements TierUpkeep.Task {
                 continue;
             }
             ExtentSlice same = sameBytes(run, slice);
-            if (same != null && !isReadable(slice)) {
+            // Whoever can cut off one tier must not replace the locked bytes in it from another.
+            boolean isTrusted = !run.isLocked()
+                    || !run.isInTier()
+                    || tier.takesLocked()
+                    || slice.volume().equals(tier.id());
+            if (same != null && isTrusted && !isReadable(slice)) {
                 rewrites.buckets.settle(bucket);
                 RunRewriter.Result result =
                         rewrites.rewriter.rescue(rewrites.target(bucket, partition, List.of()), run, same);

@@ -1,7 +1,9 @@
 package io.coffer.gateway.store.rewrite;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.id.VersionId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobException;
 import io.coffer.common.job.JobKind;
@@ -12,7 +14,10 @@ import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.rewrite.FoundRun;
+import io.coffer.common.metadata.tier.ClassChange;
+import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.common.metadata.tier.StorageClass;
+import io.coffer.common.metadata.tier.TierCommand;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
@@ -25,6 +30,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketService;
 import io.coffer.gateway.store.object.ObjectWriter;
 import io.coffer.gateway.store.remote.RemoteException;
+import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.gateway.store.tier.Tiers;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -61,15 +67,19 @@ public final class Rewrites implements Measured {
             metrics.counter("coffer.tier.moved.bytes", "Bytes that were moved into or out of storage classes");
     final LongAdder restoredBytes = metrics.counter(
             "coffer.tier.restored.bytes", "Bytes that were fetched for the restores of archived objects");
+    private final LongAdder keptBytes = metrics.counter(
+            "coffer.locked.kept.bytes",
+            "Bytes of locked versions that a conversion or a storage class has left in a safer place");
     final AtomicLong unfinished = new AtomicLong();
 
     private final ClusterMapCache maps;
     private final ObjectWriter writer;
+    private final LockSettings locks;
 
     /** By policy. A layout is valid for one revision of the cluster map. */
     private final Map<String, Known> layouts = new ConcurrentHashMap<>();
 
-    private record Known(long revision, PolicyLayout layout) {}
+    private record Known(long revision, PolicyLayout layout, LockGuard guard) {}
 
     /** @param workers runs the copies of one step side by side */
     public Rewrites(
@@ -78,6 +88,7 @@ public final class Rewrites implements Measured {
             BucketService buckets,
             ObjectWriter writer,
             Tiers tiers,
+            LockSettings locks,
             Executor workers,
             InstantSource clock) {
         this.metadata = metadata;
@@ -86,6 +97,7 @@ public final class Rewrites implements Measured {
         this.writer = writer;
         this.clock = clock;
         this.tiers = tiers;
+        this.locks = locks;
         this.copier = writer.extentCopier();
         this.rewriter = new RunRewriter(metadata, copier, workers);
         metrics.gauge("coffer.conversion.buckets", "Buckets whose conversion is not finished", unfinished::get);
@@ -161,14 +173,16 @@ public final class Rewrites implements Measured {
         if (known == null || known.revision() != map.revision()) {
             known = new Known(
                     map.revision(),
-                    new PolicyLayout(
-                            map.policy(name)
-                                    .orElseThrow(() -> new JobException("there is no protection policy " + name)),
-                            map));
+                    new PolicyLayout(policy(map, name), map),
+                    new LockGuard(map, policy(map, writer.configuredPolicy()), locks.allowWeakerProtection()));
             layouts.values().removeIf(other -> other.revision() != map.revision());
             layouts.put(name, known);
         }
-        return new RunRewriter.Target(bucket, partition, known.layout());
+        return new RunRewriter.Target(bucket, partition, known.layout(), known.guard());
+    }
+
+    private static ProtectionPolicy policy(ClusterMap map, String name) throws JobException {
+        return map.policy(name).orElseThrow(() -> new JobException("there is no protection policy " + name));
     }
 
     /** Divides runs by the class that their bytes belong in. Those of the bucket's own policy have none. */
@@ -192,24 +206,55 @@ public final class Rewrites implements Measured {
         if (wanted.map(StorageClass::tier).isEmpty()) {
             RunRewriter.Target target =
                     target(bucket, partition, wanted.map(StorageClass::policy).orElse(writer.policyOf(bucket)), runs);
-            return rewriter.rewrite(
+            RunRewriter.Result result = rewriter.rewrite(
                     target,
                     runs.stream()
                             .filter(run -> !target.layout().fits(run.stored()))
                             .toList());
+            keptBytes.add(result.keptBytes());
+            // A recall must end, so locked bytes for which the policy is too weak get the store's own.
+            List<FoundRun> stranded =
+                    result.kept().stream().filter(FoundRun::isInTier).toList();
+            return stranded.isEmpty() || !target.layout().policy().sites().isAny()
+                    ? result
+                    : result.and(
+                            rewriter.rewrite(target(bucket, partition, writer.configuredPolicy(), stranded), stranded));
         }
         StorageClass tier = wanted.orElseThrow();
-        List<FoundRun> elsewhere = runs.stream()
+        List<FoundRun> refused = runs.stream()
+                .filter(run -> run.isLocked() && tier.refusesLocked())
+                .toList();
+        withdraw(bucket, partition, refused);
+        List<FoundRun> due = runs.stream()
                 .filter(run -> run.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)
-                        && !slice.volume().equals(tier.id()))
+                        && (run.isLocked()
+                                ? tier.takesLocked()
+                                : !slice.volume().equals(tier.id())))
                 .toList();
         try {
-            return elsewhere.isEmpty()
+            return due.isEmpty()
                     ? RunRewriter.Result.NOTHING
-                    : rewriter.upload(target(bucket, partition, List.of()), tiers.own(tier), elsewhere);
+                    : rewriter.upload(target(bucket, partition, List.of()), tiers.own(tier), due);
         } catch (RemoteException e) {
             throw new JobException(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Gives locked versions the class STANDARD in place of a tier that may not hold them. That queues their keys, so their bytes stay or come back. */
+    private void withdraw(Bucket bucket, Partition partition, List<FoundRun> runs)
+            throws RefusedException, RequestException {
+        // An upload is queued again when it is complete.
+        List<ClassChange> changes = runs.stream()
+                .filter(run -> run.version() != 0)
+                .map(run -> new ClassChange(
+                        run.key(), new VersionId(run.version()), run.storageClass(), ClassMark.NONE, ""))
+                .distinct()
+                .toList();
+        for (List<ClassChange> some : Recall.batches(changes)) {
+            metadata.submit(
+                    partition.group(), new TierCommand.SetClasses(MetadataService.ref(bucket, partition), some));
+        }
+        runs.forEach(run -> keptBytes.add(run.stored().length()));
     }
 
     @Override

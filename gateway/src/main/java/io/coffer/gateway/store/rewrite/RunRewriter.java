@@ -25,6 +25,7 @@ import io.coffer.gateway.store.extent.ExtentCopier;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.remote.RemoteException;
 import io.coffer.gateway.store.tier.OwnedTier;
+import io.coffer.gateway.store.tier.TierLock;
 import io.coffer.gateway.store.tier.TierObject;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
@@ -65,7 +67,7 @@ final class RunRewriter {
     private final Executor workers;
 
     /** A partition, and the layout that its bytes should have. */
-    record Target(Bucket bucket, Partition partition, PolicyLayout layout) {
+    record Target(Bucket bucket, Partition partition, PolicyLayout layout, LockGuard guard) {
         PartitionRef ref() {
             return MetadataService.ref(bucket, partition);
         }
@@ -74,15 +76,24 @@ final class RunRewriter {
     /**
      * @param failed the keys of the runs that could not be copied
      * @param problem the last reason for that; empty if none failed
+     * @param kept the runs of locked versions that have stayed, because the layout would protect them less
      */
-    record Result(long bytes, Set<String> failed, String problem) {
+    record Result(long bytes, Set<String> failed, String problem, List<FoundRun> kept) {
 
-        static final Result NOTHING = new Result(0, Set.of(), "");
+        static final Result NOTHING = new Result(0, Set.of(), "", List.of());
 
         Result and(Result other) {
             Set<String> keys = new TreeSet<>(failed);
             keys.addAll(other.failed);
-            return new Result(bytes + other.bytes, keys, other.problem.isEmpty() ? problem : other.problem);
+            return new Result(
+                    bytes + other.bytes,
+                    keys,
+                    other.problem.isEmpty() ? problem : other.problem,
+                    Stream.concat(kept.stream(), other.kept.stream()).toList());
+        }
+
+        long keptBytes() {
+            return kept.stream().mapToLong(run -> run.stored().length()).sum();
         }
     }
 
@@ -96,10 +107,25 @@ final class RunRewriter {
             return (int) stored().length();
         }
 
-        List<RunReplacement> replacements(ExtentSlice successor) {
+        boolean isLocked() {
+            return runs.stream().anyMatch(FoundRun::isLocked);
+        }
+
+        /** The lock that a remote copy needs. */
+        TierLock lock(long nowMillis) {
+            return runs.stream()
+                    .map(FoundRun::lock)
+                    .filter(Objects::nonNull)
+                    .map(lock -> TierLock.of(lock, nowMillis))
+                    .reduce(TierLock.NONE, TierLock::and);
+        }
+
+        /** @param takesLocked whether the successor was found to be safe enough for the locked runs */
+        List<RunReplacement> replacements(ExtentSlice successor, boolean takesLocked) {
             ByteBuffer fingerprint = RunReplacement.fingerprint(stored());
             return runs.stream()
-                    .map(run -> new RunReplacement(run.position(), fingerprint, successor))
+                    .map(run ->
+                            new RunReplacement(run.position(), fingerprint, successor, takesLocked && run.isLocked()))
                     .toList();
         }
     }
@@ -127,7 +153,7 @@ final class RunRewriter {
     }
 
     /**
-     * Moves runs that lie in extents to a remote tier.
+     * Moves runs that lie in extents to a remote tier, and locks the remote objects of locked runs, also of those that are there already.
      *
      * @throws JobException if the tier fails
      */
@@ -142,7 +168,7 @@ final class RunRewriter {
     Result rescue(Target target, FoundRun run, ExtentSlice same)
             throws JobException, RefusedException, RequestException {
         Batch batch = new Batch(target);
-        batch.writeAlone(new Source(List.of(run)), new DataRun.ExtentRun(same));
+        batch.writeAlone(new Source(List.of(run)), new DataRun.ExtentRun(same), any -> true);
         return batch.run();
     }
 
@@ -161,6 +187,7 @@ final class RunRewriter {
         private final PolicyLayout layout;
         private final Queue<Task> tasks = new ConcurrentLinkedQueue<>();
         private final Set<String> failed = new ConcurrentSkipListSet<>();
+        private final List<FoundRun> kept = new ArrayList<>();
         private final LongAdder bytes = new LongAdder();
         private volatile String problem = "";
         private volatile @Nullable Exception failure;
@@ -175,9 +202,13 @@ final class RunRewriter {
             List<Source> small = new ArrayList<>();
             for (Source source : sources) {
                 ExtentSlice successor = source.runs().getFirst().successor();
-                if (successor != null && layout.fits(new DataRun.ExtentRun(successor)) && layout.isHealthy(successor)) {
-                    following.addAll(source.replacements(successor));
-                } else if (source.length() < layout.packedBelow()) {
+                if (successor != null
+                        && layout.fits(new DataRun.ExtentRun(successor))
+                        && layout.isHealthy(successor)
+                        && (!source.isLocked() || target.guard().allows(source.stored(), successor.volume()))) {
+                    following.addAll(source.replacements(successor, true));
+                } else if (source.length() < layout.packedBelow()
+                        && (!source.isLocked() || target.guard().allowsAll(source.stored(), layout.packKind()))) {
                     small.add(source);
                 } else {
                     planAlone(source);
@@ -207,24 +238,51 @@ final class RunRewriter {
             List<RunReplacement> following = new ArrayList<>();
             for (Source source : sources) {
                 ExtentSlice successor = source.runs().getFirst().successor();
-                if (successor != null && successor.volume().equals(tier.id())) {
-                    following.addAll(source.replacements(successor));
-                } else if (source.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)) {
+                if (!(source.stored() instanceof DataRun.ExtentRun(ExtentSlice slice))) {
+                    continue;
+                }
+                if (slice.volume().equals(tier.id())) {
+                    tasks.add(() -> lock(tier, source, slice));
+                } else if (successor == null || !successor.volume().equals(tier.id())) {
                     tasks.add(() -> upload(tier, source, slice));
+                } else if (source.isLocked()) {
+                    tasks.add(() -> {
+                        if (lock(tier, source, successor)) {
+                            follow(source.replacements(successor, true));
+                        }
+                    });
+                } else {
+                    following.addAll(source.replacements(successor, false));
                 }
             }
             tasks.add(() -> follow(following));
         }
 
+        /** Returns false if the remote has lost the object, which must not hold up other keys. */
+        private boolean lock(OwnedTier tier, Source source, ExtentSlice remote) throws JobException, RequestException {
+            try {
+                tier.lock(TierObject.of(remote), source.lock(metadata.idClock().millis()));
+                return true;
+            } catch (RemoteException e) {
+                if (!e.code().equals("NoSuchKey")) {
+                    throw new JobException(String.valueOf(e.getMessage()));
+                }
+                source.runs().forEach(run -> failed.add(run.key()));
+                problem = "'" + source.runs().getFirst().key() + "' could not be locked in the tier: " + e.getMessage();
+                return false;
+            }
+        }
+
         private void upload(OwnedTier tier, Source source, ExtentSlice slice)
                 throws JobException, RefusedException, RequestException {
             ExtentId id = copier.successor(slice);
-            List<RunReplacement> replacements = source.replacements(successor(source, id, tier.id(), null));
+            List<RunReplacement> replacements = source.replacements(successor(source, id, tier.id(), null), true);
             try {
                 boolean taken = tier.store(
                         new TierObject(id, source.length()),
                         (position, into) -> copier.read(slice, position, into),
                         notes(source.runs().getFirst()),
+                        source.lock(metadata.idClock().millis()),
                         () -> commit(replacements));
                 finish(taken, source.length(), replacements);
             } catch (ChunkException e) {
@@ -246,9 +304,25 @@ final class RunRewriter {
         }
 
         private void planAlone(Source source) {
-            if (saves(layout.costAlone(source.length()), cost(source))) {
-                tasks.add(() -> writeAlone(source, source.stored()));
+            if (!saves(layout.costAlone(source.length()), cost(source))) {
+                return;
             }
+            if (!source.isLocked()
+                    || !target.guard()
+                            .refusesAll(source.stored(), layout.policy().kindFor(source.length()))) {
+                tasks.add(() -> writeAlone(source, source.stored(), volume -> isSafe(source, volume)));
+                return;
+            }
+            source.runs().stream().filter(FoundRun::isLocked).forEach(kept::add);
+            List<FoundRun> others =
+                    source.runs().stream().filter(run -> !run.isLocked()).toList();
+            if (!others.isEmpty()) {
+                planAlone(new Source(others));
+            }
+        }
+
+        private boolean isSafe(Source source, Volume volume) {
+            return !source.isLocked() || target.guard().allows(source.stored(), volume);
         }
 
         /** Each move must save a tenth, so that repacking ends. */
@@ -281,7 +355,7 @@ final class RunRewriter {
                 case JobException e -> throw e;
                 case RefusedException e -> throw e;
                 case RequestException e -> throw e;
-                case null, default -> new Result(bytes.sum(), failed, problem);
+                case null, default -> new Result(bytes.sum(), failed, problem, kept);
             };
         }
 
@@ -298,13 +372,18 @@ final class RunRewriter {
             }
         }
 
-        /** @param from has the source's bytes */
-        private void writeAlone(Source source, DataRun from) throws JobException, RefusedException, RequestException {
-            Volume volume = choose(layout.policy().kindFor(source.length()), any -> true);
+        /**
+         * @param from has the source's bytes
+         * @param isSafe selects the volumes that may hold its locked runs
+         */
+        private void writeAlone(Source source, DataRun from, Predicate<Volume> isSafe)
+                throws JobException, RefusedException, RequestException {
+            Volume volume = choose(layout.policy().kindFor(source.length()), isSafe);
             ExtentId id = source.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)
                     ? copier.successor(slice)
                     : copier.newId();
-            List<RunReplacement> replacements = source.replacements(successor(source, id, volume.id(), null));
+            List<RunReplacement> replacements =
+                    source.replacements(successor(source, id, volume.id(), null), isSafe.test(volume));
             try {
                 boolean taken = switch (from) {
                     case DataRun.ExtentRun(ExtentSlice slice) ->
@@ -320,7 +399,9 @@ final class RunRewriter {
 
         private void writePack(List<Source> sources, PackLayout pack)
                 throws JobException, RefusedException, RequestException {
-            Volume volume = choose(layout.packKind(), layout::takesPacks);
+            Volume volume = choose(
+                    layout.packKind(),
+                    one -> layout.takesPacks(one) && sources.stream().allMatch(source -> isSafe(source, one)));
             ExtentId id = PackIndex.asPack(copier.newId());
             ByteBuffer content = ByteBuffer.allocate(pack.length());
             List<PackIndex.Entry> entries = new ArrayList<>();
@@ -334,7 +415,8 @@ final class RunRewriter {
                     long origin = read(source, content.slice(start, source.length()));
                     entries.add(new PackIndex.Entry(origin, start, source.length()));
                     List<RunReplacement> all = source.replacements(
-                            successor(source, id, volume.id(), new Packing(pack.length(), start, origin)));
+                            successor(source, id, volume.id(), new Packing(pack.length(), start, origin)),
+                            isSafe(source, volume));
                     replacements.add(all.getFirst());
                     further.addAll(all.subList(1, all.size()));
                 } catch (ChunkException e) {

@@ -149,6 +149,7 @@ public final class TierUpkeep implements Step, Measured {
         private @Nullable Task search;
 
         private TierState.Claim claim = TierState.NONE.claim();
+        private final LockSearch locks;
         private boolean isFenced;
         private long checkedMillis;
         private long countedMillis;
@@ -156,6 +157,7 @@ public final class TierUpkeep implements Step, Measured {
 
         Care(StorageClass defined) {
             this.defined = defined;
+            this.locks = new LockSearch(rewrites, defined);
         }
 
         /** Returns the problem; empty if there is none. */
@@ -178,9 +180,16 @@ public final class TierUpkeep implements Step, Measured {
                 usage = tiers.usage(defined.id().value());
                 countedMillis = rewrites.clock.millis();
             }
-            // It comes first, because a tier that cannot be changed can still be recalled.
+            if (defined.tier() != null && tiers.followSettings(defined)) {
+                hasMore = true;
+                return;
+            }
+            // These come first, because a tier that cannot be changed can still be recalled and searched.
             boolean isRecalling = recall(state);
             hasMore = isRecalling;
+            if (defined.tier() != null) {
+                hasMore |= locks.step(usage.extents() == 0);
+            }
             if (!state.claim().equals(claim)) {
                 claim = state.claim();
                 search = null;

@@ -54,10 +54,15 @@ public final class OwnedTier {
      * end back. An object that certainly does not count is deleted.
      *
      * @param notes let people trace the object
+     * @param lock the object has it before the commit
      * @throws ChunkException if the source cannot be read
      */
     public boolean store(
-            TierObject object, TierObject.Source source, Map<String, String> notes, ExtentCopier.Commit commit)
+            TierObject object,
+            TierObject.Source source,
+            Map<String, String> notes,
+            TierLock lock,
+            ExtentCopier.Commit commit)
             throws ChunkException, RemoteException, RefusedException, RequestException {
         String md5 = digest(object, source);
         boolean mayCount = false;
@@ -67,6 +72,7 @@ public final class OwnedTier {
                     new TierBucket.Content(object.size(), md5, () -> object.encode(source), remoteClass, notes));
             counts.written.add(object.length());
             object.read(bucket, object.length() - 1, 1);
+            lock(object, lock);
             mayCount = true;
             mayCount = commit.run();
             return mayCount;
@@ -77,6 +83,13 @@ public final class OwnedTier {
             if (!mayCount) {
                 discard(object);
             }
+        }
+    }
+
+    /** Makes the lock of an object at least as strong as the given one. */
+    public void lock(TierObject object, TierLock lock) throws RemoteException, RequestException {
+        if (!lock.equals(TierLock.NONE)) {
+            bucket.lock(object.name(), lock);
         }
     }
 
@@ -103,16 +116,15 @@ public final class OwnedTier {
         }
     }
 
-    /** After a failure, some of the objects may be gone. */
+    /** After a failure, some of the objects may be gone. One that a retention keeps is left to the search for orphans. */
     public void delete(List<TierObject> objects) throws RemoteException {
         if (!objects.isEmpty()) {
             Parallel.forEach("tier deletion", DELETIONS_AT_A_TIME, objects, object -> {
                 try {
-                    bucket.delete(object.name());
+                    counts.deleted.add(bucket.delete(object.name()) ? object.length() : 0);
                 } catch (RequestException e) {
                     throw new RemoteException(String.valueOf(e.getMessage()));
                 }
-                counts.deleted.add(object.length());
             });
         }
     }

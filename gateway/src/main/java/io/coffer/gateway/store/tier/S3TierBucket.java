@@ -1,26 +1,68 @@
 package io.coffer.gateway.store.tier;
 
 import io.coffer.common.metadata.tier.StorageClass;
+import io.coffer.gateway.core.cache.Caches;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.remote.RemoteClient;
 import io.coffer.gateway.store.remote.RemoteException;
 import io.coffer.gateway.store.remote.Remotes;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.AbortableInputStream;
+import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.ObjectVersion;
 
 /** The place of a tier in an S3 store. */
-public record S3TierBucket(Remotes remotes, StorageClass.Tier tier) implements TierBucket {
+public final class S3TierBucket implements TierBucket {
+
+    private static final String PROBE = "coffer-probe";
+    private static final String MD5_OF_NOTHING = "1B2M2Y8AsgTpgAmY7PhCfg==";
+    private static final int REMEMBERED_VERSIONS = 10_000;
 
     /** A client may be waiting for a read. */
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
 
     /** A write that blocks has no other limit, so a slower upload is given up. */
     private static final long MIN_BYTES_PER_SECOND = 8 << 10;
+
+    private final Remotes remotes;
+    private final LockSettings locks;
+    private final InstantSource clock;
+    private final StorageClass.Tier tier;
+
+    /** By the address of the object. All places share it. */
+    private final Map<String, Written> written;
+
+    /** The version that the cluster has written, and the lock that it is known to have. */
+    private record Written(String version, TierLock lock) {}
+
+    private S3TierBucket(
+            Remotes remotes,
+            LockSettings locks,
+            InstantSource clock,
+            Map<String, Written> written,
+            StorageClass.Tier tier) {
+        this.remotes = remotes;
+        this.locks = locks;
+        this.clock = clock;
+        this.written = written;
+        this.tier = tier;
+    }
+
+    /** Opens the places at some remotes. */
+    public static Function<StorageClass.Tier, TierBucket> at(Remotes remotes, LockSettings locks, InstantSource clock) {
+        Map<String, Written> written = Caches.ofEntries(REMEMBERED_VERSIONS);
+        return tier -> new S3TierBucket(remotes, locks, clock, written, tier);
+    }
 
     @Override
     public void put(String name, Content content) throws RemoteException, RequestException {
@@ -37,9 +79,27 @@ public record S3TierBucket(Remotes remotes, StorageClass.Tier tier) implements T
 
     @Override
     public byte[] get(String name, long offset, int length) throws RemoteException, RequestException {
+        // Only the owner object is ever replaced.
+        if (!tier.versioned() || name.equals(TierOwner.NAME)) {
+            return get(name, null, offset, length);
+        }
+        RemoteVersions versions = versionsOf(name);
+        try {
+            return get(name, writtenOf(versions).version(), offset, length);
+        } catch (RemoteException e) {
+            if (e.status() != 404 || written.remove(addressOf(versions)) == null) {
+                throw e;
+            }
+            return get(name, writtenOf(versions).version(), offset, length);
+        }
+    }
+
+    private byte[] get(String name, @Nullable String version, long offset, int length)
+            throws RemoteException, RequestException {
         return call(s3 -> s3.getObject(
                 get -> get.bucket(tier.bucket())
                         .key(tier.prefix() + name)
+                        .versionId(version)
                         .range("bytes=" + offset + "-" + (offset + length - 1))
                         .overrideConfiguration(call -> call.apiCallTimeout(READ_TIMEOUT)),
                 (_, body) -> read(body, length)));
@@ -58,7 +118,17 @@ public record S3TierBucket(Remotes remotes, StorageClass.Tier tier) implements T
     }
 
     @Override
-    public void delete(String name) throws RemoteException, RequestException {
+    public boolean delete(String name) throws RemoteException, RequestException {
+        if (!tier.versioned()) {
+            deleteCurrent(name);
+            return true;
+        }
+        RemoteVersions versions = versionsOf(name);
+        written.remove(addressOf(versions));
+        return versions.deleteAll(clock.millis());
+    }
+
+    private void deleteCurrent(String name) throws RemoteException, RequestException {
         try {
             call(s3 -> s3.deleteObject(delete -> delete.bucket(tier.bucket()).key(tier.prefix() + name)));
         } catch (RemoteException e) {
@@ -70,6 +140,9 @@ public record S3TierBucket(Remotes remotes, StorageClass.Tier tier) implements T
 
     @Override
     public List<Listed> list(String after) throws RemoteException, RequestException {
+        if (tier.versioned()) {
+            return listVersions(after);
+        }
         return call(s3 -> {
             for (ListObjectsV2Response page : s3.listObjectsV2Paginator(list -> list.bucket(tier.bucket())
                     .prefix(tier.prefix())
@@ -86,18 +159,101 @@ public record S3TierBucket(Remotes remotes, StorageClass.Tier tier) implements T
         });
     }
 
+    /** Shows the first version of each object, even behind a delete marker. */
+    private List<Listed> listVersions(String after) throws RemoteException, RequestException {
+        return call(s3 -> {
+            Map<String, Listed> first = new LinkedHashMap<>();
+            for (ListObjectVersionsResponse page : s3.listObjectVersionsPaginator(list -> list.bucket(tier.bucket())
+                    .prefix(tier.prefix())
+                    .delimiter("/")
+                    .keyMarker(after.isEmpty() ? null : tier.prefix() + after))) {
+                for (ObjectVersion version : page.versions()) {
+                    String name = version.key().substring(tier.prefix().length());
+                    if (!name.equals(after)) {
+                        first.put(name, new Listed(name, version.size()));
+                    }
+                }
+                // The next page may have older versions of the last object.
+                if (first.size() > 1 && Boolean.TRUE.equals(page.isTruncated())) {
+                    return List.copyOf(first.values()).subList(0, first.size() - 1);
+                }
+            }
+            return List.copyOf(first.values());
+        });
+    }
+
+    /** The answer to a write shows versioning without any further permission. */
     @Override
     public boolean keepsVersions() throws RemoteException, RequestException {
-        try {
-            return "Enabled"
-                    .equals(call(s3 -> s3.getBucketVersioning(get -> get.bucket(tier.bucket())))
-                            .statusAsString());
-        } catch (RemoteException e) {
-            if (e.code().equals("AccessDenied") || e.code().equals("NotImplemented")) {
-                return false;
-            }
-            throw e;
+        String version = call(s3 -> s3.putObject(
+                        put -> put.bucket(tier.bucket())
+                                .key(tier.prefix() + PROBE)
+                                .contentMD5(MD5_OF_NOTHING),
+                        RequestBody.empty()))
+                .versionId();
+        if (version == null || version.equals("null")) {
+            deleteCurrent(PROBE);
+            return false;
         }
+        try {
+            if (versionsOf(PROBE).deleteAll(clock.millis())) {
+                return true;
+            }
+        } catch (RemoteException e) {
+            throw RemoteVersions.isRefusal(e)
+                    ? new RemoteException(
+                            "the bucket has versioning, so its key needs s3:ListBucketVersions, s3:GetObjectVersion and s3:DeleteObjectVersion, and it must have no default retention: "
+                                    + e.getMessage())
+                    : e;
+        }
+        throw new RemoteException("the bucket has a default retention, so deletions would free no space there");
+    }
+
+    @Override
+    public boolean mayHoldLocked() throws RequestException {
+        return !locks.tiers().isEmpty()
+                && remotes.find(tier.remote())
+                        .filter(remote -> mayHoldLockedAt(remote.endpoint()))
+                        .isPresent();
+    }
+
+    @Override
+    public boolean mayHoldLockedAt(String endpoint) {
+        return locks.names(endpoint, tier.bucket());
+    }
+
+    @Override
+    public void lock(String name, TierLock lock) throws RemoteException, RequestException {
+        RemoteVersions versions = versionsOf(name);
+        if (!mayHoldLockedAt(versions.client().remote().endpoint())) {
+            throw new RemoteException("the setting locks.tiers of this gateway does not name "
+                    + versions.client().remote().endpoint() + "/" + tier.bucket());
+        }
+        long now = clock.millis();
+        Written known = writtenOf(versions);
+        if (!known.lock().covers(lock.at(now))) {
+            written.remove(addressOf(versions));
+            written.put(
+                    addressOf(versions),
+                    new Written(known.version(), versions.raise(known.version(), lock.at(now), now)));
+        }
+    }
+
+    private RemoteVersions versionsOf(String name) throws RemoteException, RequestException {
+        return new RemoteVersions(remotes.client(tier.remote()), tier.bucket(), tier.prefix() + name);
+    }
+
+    private Written writtenOf(RemoteVersions versions) throws RemoteException {
+        Written known = written.get(addressOf(versions));
+        if (known == null) {
+            known = new Written(versions.first(), TierLock.NONE);
+            written.put(addressOf(versions), known);
+        }
+        return known;
+    }
+
+    private static String addressOf(RemoteVersions versions) {
+        return versions.client().remote().endpoint() + "/" + versions.bucket() + "/" + versions.key();
     }
 
     private <T> T call(RemoteClient.Call<T> call) throws RemoteException, RequestException {

@@ -28,12 +28,21 @@ public interface TierBucket {
     /** Up to {@code length} bytes. A missing object has the status 404. */
     byte[] get(String name, long offset, int length) throws RemoteException, RequestException;
 
-    /** Succeeds for a missing object too. */
-    void delete(String name) throws RemoteException, RequestException;
+    /** Deletes all versions of an object, and succeeds for a missing one too. Returns false if a retention keeps it. */
+    boolean delete(String name) throws RemoteException, RequestException;
 
     /** Some of the objects that follow a name, in their order; none at the end. */
     List<Listed> list(String after) throws RemoteException, RequestException;
 
-    /** Whether the bucket is known to keep deleted objects. */
+    /** Tests whether the bucket has versioning. It fails if versions cannot be deleted there. */
     boolean keepsVersions() throws RemoteException, RequestException;
+
+    /** Whether the hosts' configuration allows locked versions in this place. */
+    boolean mayHoldLocked() throws RequestException;
+
+    /** The same if its remote had another endpoint. */
+    boolean mayHoldLockedAt(String endpoint);
+
+    /** Makes an object's lock at least as strong as the given one. It fails unless the place may hold locked versions, and the remote shows the lock afterwards. */
+    void lock(String name, TierLock lock) throws RemoteException, RequestException;
 }

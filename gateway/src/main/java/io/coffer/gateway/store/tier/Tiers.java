@@ -91,11 +91,17 @@ public final class Tiers implements Measured {
      */
     public StorageClass define(String name, String policy, StorageClass.@Nullable Tier tier, boolean rescue)
             throws RefusedException, RemoteException, RequestException {
-        StorageClass added = new StorageClass(
+        StorageClass asked = new StorageClass(
                 VolumeId.ofTier(random.get().nextLong()), name, policy, tier, StorageClass.State.ACTIVE);
-        requireRoom(classes.all(), added);
+        requireRoom(classes.all(), asked);
+        StorageClass added = tier == null ? asked : withFoundVersioning(asked);
         if (tier != null) {
-            claim(added, rescue);
+            if (Objects.requireNonNull(added.tier()).versioned()) {
+                requireVersionedTiers();
+            } else if (buckets.apply(tier).mayHoldLocked()) {
+                throw new RemoteException("the setting locks.tiers names the bucket, but it has no Object Lock");
+            }
+            writeClaim(added, rescue);
         }
         classes.update(all -> {
             if (all.contains(added)) {
@@ -107,6 +113,48 @@ public final class Tiers implements Measured {
                     .toList();
         });
         return added;
+    }
+
+    private void requireVersionedTiers() throws RefusedException, RequestException {
+        if (!metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+            throw new RefusedException(
+                    Refusal.VERSION_TOO_LOW,
+                    "a tier in a bucket with versioning needs cluster version " + KnownVersions.EVENT_HOLDS);
+        }
+    }
+
+    /** A bucket that once had versioning may still have versions. */
+    private StorageClass withFoundVersioning(StorageClass defined) throws RemoteException, RequestException {
+        StorageClass.Tier tier = Objects.requireNonNull(defined.tier());
+        return asConfigured(
+                defined,
+                tier.withVersioned(tier.versioned() || bucketOf(defined).keepsVersions()));
+    }
+
+    private StorageClass asConfigured(StorageClass defined, StorageClass.Tier tier) throws RequestException {
+        return defined.with(tier, tier.versioned() && buckets.apply(tier).mayHoldLocked());
+    }
+
+    /** Copies this host's setting for locked versions into the definition of a remote tier. Returns whether that has changed. */
+    public boolean followSettings(StorageClass defined) throws RefusedException, RequestException {
+        return redefine(defined, asConfigured(defined, Objects.requireNonNull(defined.tier())));
+    }
+
+    private boolean redefine(StorageClass before, StorageClass after) throws RefusedException, RequestException {
+        if (after.equals(before)) {
+            return false;
+        }
+        classes.update(all -> all.stream()
+                .map(one -> one.id().equals(after.id()) ? after.with(one.state()) : one)
+                .toList());
+        return true;
+    }
+
+    /** Whether the remote of a tier may get another endpoint. A store there could answer a recall with other bytes for a locked version. */
+    public boolean mayMove(StorageClass defined, String endpoint) throws RequestException {
+        TierLocks found = TierLocks.stored(metadata).read().value().get(idOf(defined));
+        boolean hasLocked = defined.takesLocked() || (found != null && found.versions() > 0);
+        return !hasLocked || bucketOf(defined).mayHoldLockedAt(endpoint);
     }
 
     private static void requireRoom(List<StorageClass> all, StorageClass added) throws RefusedException {
@@ -121,6 +169,14 @@ public final class Tiers implements Measured {
 
     /** Makes this cluster the owner of a tier. The objects that are already there and that the metadata do not name are held. */
     public void claim(StorageClass defined, boolean rescue) throws RefusedException, RemoteException, RequestException {
+        if (metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+            redefine(defined, withFoundVersioning(defined));
+        }
+        writeClaim(defined, rescue);
+    }
+
+    private void writeClaim(StorageClass defined, boolean rescue)
+            throws RefusedException, RemoteException, RequestException {
         String token = new UUID(random.get().nextLong(), random.get().nextLong()).toString();
         String cluster =
                 String.valueOf(metadata.query(new ClusterQuery.GetClusterId()).cluster());
@@ -141,10 +197,6 @@ public final class Tiers implements Measured {
     /** The owner that a place at a remote records; empty if it has none. */
     public Optional<TierOwner> ownerOf(StorageClass.Tier place) throws RemoteException, RequestException {
         return TierOwner.read(buckets.apply(place));
-    }
-
-    public boolean keepsVersions(StorageClass.Tier place) throws RemoteException, RequestException {
-        return buckets.apply(place).keepsVersions();
     }
 
     /** Returns a class's remote tier for a short piece of work, or fails with the reason why it may not be changed. */

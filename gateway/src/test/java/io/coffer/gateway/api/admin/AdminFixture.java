@@ -89,6 +89,7 @@ import io.coffer.gateway.store.object.BucketService;
 import io.coffer.gateway.store.object.ObjectReader;
 import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.remote.Remotes;
+import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.gateway.store.tier.S3TierBucket;
 import io.coffer.gateway.store.tier.Tiers;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -184,7 +185,7 @@ abstract class AdminFixture {
     final Tiers tiers = new Tiers(
             metadata,
             new ClusterMapCache(metadata, InstantSource.system()),
-            tier -> new S3TierBucket(remotes, tier),
+            S3TierBucket.at(remotes, new LockSettings(), InstantSource.system()),
             SecureRandom::new,
             Ticker.SYSTEM);
 

@@ -26,6 +26,7 @@ import io.coffer.gateway.feature.health.Alarm;
 import io.coffer.gateway.feature.health.AlarmKind;
 import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.health.KnownCertificate;
+import io.coffer.gateway.store.tier.TierLocks;
 import io.coffer.metaserver.memory.Interceptor;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -277,6 +279,15 @@ final class AlarmsTest extends AdminFixture {
         expect(AlarmKind.BACKUP_FAILED);
         now += Duration.ofDays(2).toMillis();
         expect(AlarmKind.BACKUP_OVERDUE);
+    }
+
+    @Test
+    void lockedVersionsLieInATierThatDoesNotLockThem() throws Exception {
+        TierLocks.stored(metadata).update(_ -> Map.of("1", new TierLocks("COLD", false, now, 2, List.of("vault/k"))));
+        expect(AlarmKind.LOCKED_VERSIONS_EXPOSED);
+        assertThat(ok("GET", "/v1/health", "").toString()).contains("COLD", "2 locked versions", "vault/k");
+        TierLocks.stored(metadata).update(_ -> Map.of("1", new TierLocks("COLD", true, now, 2, List.of("vault/k"))));
+        expect();
     }
 
     @Test

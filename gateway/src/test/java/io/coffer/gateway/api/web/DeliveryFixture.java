@@ -35,6 +35,7 @@ import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.store.kms.LocalRootKey;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.object.ObjectWriter;
+import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -98,7 +99,8 @@ abstract class DeliveryFixture {
                         "test",
                         "",
                         CacheSettings.DEFAULT,
-                        new ConsoleSettings()),
+                        new ConsoleSettings(),
+                        new LockSettings()),
                 new Gateway.Parts(
                         group,
                         _ -> Optional.empty(),

@@ -39,6 +39,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.payload.BodySealer;
 import io.coffer.gateway.store.rewrite.Converter;
 import io.coffer.gateway.store.rewrite.Rewrites;
+import io.coffer.gateway.store.tier.LockSettings;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -67,6 +68,7 @@ abstract class RewriteFixture extends CompressionFixture {
             buckets,
             writer,
             tiers,
+            new LockSettings(),
             Runnable::run,
             () -> Instant.now().plus(ahead));
     final Converter converter = rewrites.conversion(() -> hash -> true);

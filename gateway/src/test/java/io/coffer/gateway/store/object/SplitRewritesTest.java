@@ -22,6 +22,7 @@ import io.coffer.common.metadata.tier.TierUsage;
 import io.coffer.gateway.RandomSplits;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.rewrite.Rewrites;
+import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.gateway.store.tier.Restores;
 import io.coffer.gateway.store.tier.Tiers;
 import io.coffer.metaserver.memory.Interceptor;
@@ -218,7 +219,15 @@ class SplitRewritesTest extends RewriteFixture {
         forgetUnused(GROUP);
         tiers.setState(cold, StorageClass.State.REMOVING);
         Tiers unaware = new Tiers(metadata, stale, _ -> remote, () -> random, time);
-        finish(new Rewrites(metadata, stale, buckets, writer, unaware, Runnable::run, InstantSource.system())
+        finish(new Rewrites(
+                        metadata,
+                        stale,
+                        buckets,
+                        writer,
+                        unaware,
+                        new LockSettings(),
+                        Runnable::run,
+                        InstantSource.system())
                 .upkeep(() -> _ -> true));
         assertThat(tiers.classes().all()).hasSize(1);
         assertThat(group.calls())

@@ -24,6 +24,9 @@ public final class MemoryTierBucket implements TierBucket {
 
     public final ConcurrentSkipListMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
     public final Map<String, Map<String, String>> notes = new ConcurrentHashMap<>();
+    public final Map<String, TierLock> locks = new ConcurrentHashMap<>();
+    public volatile boolean hasObjectLock;
+    public volatile boolean isNamedInSettings;
     public final AtomicInteger reads = new AtomicInteger();
 
     /** Is asked before and after each call. */
@@ -74,10 +77,14 @@ public final class MemoryTierBucket implements TierBucket {
     }
 
     @Override
-    public void delete(String name) throws RemoteException {
+    public boolean delete(String name) throws RemoteException {
         mayFail();
+        if (locks.getOrDefault(name, TierLock.NONE).compliance()) {
+            return false;
+        }
         objects.remove(name);
         mayFail();
+        return true;
     }
 
     @Override
@@ -91,6 +98,26 @@ public final class MemoryTierBucket implements TierBucket {
 
     @Override
     public boolean keepsVersions() {
+        return hasObjectLock;
+    }
+
+    @Override
+    public boolean mayHoldLocked() {
+        return isNamedInSettings;
+    }
+
+    @Override
+    public boolean mayHoldLockedAt(String endpoint) {
         return false;
+    }
+
+    @Override
+    public void lock(String name, TierLock lock) throws RemoteException {
+        mayFail();
+        if (!hasObjectLock || !isNamedInSettings || !objects.containsKey(name)) {
+            throw new RemoteException("the object cannot be locked");
+        }
+        locks.merge(name, lock, TierLock::and);
+        mayFail();
     }
 }

@@ -35,6 +35,23 @@ class TiersFormatTest {
     }
 
     @Test
+    void aDefinitionWithVersioningAndLocks() {
+        StorageClass vault = COLD.with(new StorageClass.Tier("r", "b", "", "", false, true), true);
+        ByteBuffer golden = ByteBuffer.wrap(HEX.parseHex("0a18090100000000000040120143220172" + "2a0162480150015801"));
+        assertThat(StorageClass.encode(List.of(vault))).isEqualTo(golden);
+        assertThat(StorageClass.decode(golden)).containsExactly(vault);
+    }
+
+    @Test
+    void theLockedVersionsOfATier() {
+        ByteBuffer golden = StandardCharsets.UTF_8.encode("""
+                {"4000000000000001":{"storageClass":"C","takesLocked":false,"endedMillis":1,"versions":2,"examples":["b/k"]}}""");
+        Map<String, TierLocks> found = Map.of(Tiers.idOf(COLD), new TierLocks("C", false, 1, 2, List.of("b/k")));
+        assertThat(TierLocks.encode(found)).isEqualTo(golden);
+        assertThat(TierLocks.decode(golden)).isEqualTo(found);
+    }
+
+    @Test
     void theMarkOfAVersion() {
         ObjectAttributes golden = new ObjectAttributes(
                 Map.of("x-amz-storage-class", "C", "x-coffer-class", "4000000000000001 archive"), Map.of());

@@ -4,6 +4,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Reply;
 import io.coffer.metaserver.state.InvariantViolation;
 import io.coffer.metaserver.store.GroupFormat;
+import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Tables;
 import io.coffer.metaserver.store.Transaction;
 
@@ -27,11 +28,11 @@ public final class ClusterVersionRules {
     }
 
     /** Whether the group may store the data that a version introduced. */
-    public static boolean hasReached(Transaction tx, int version) {
+    public static boolean hasReached(Reader tx, int version) {
         return format(tx).version() >= version;
     }
 
-    private static GroupFormat format(Transaction tx) {
+    private static GroupFormat format(Reader tx) {
         GroupFormat format = tx.get(Tables.FORMAT, Tables.FORMAT_ROW);
         if (format == null) {
             throw new InvariantViolation("a store without a format");

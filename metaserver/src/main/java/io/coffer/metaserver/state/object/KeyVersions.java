@@ -4,7 +4,9 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.object.Provenance;
+import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.bucket.Revisits;
 import io.coffer.metaserver.state.change.BucketLog;
@@ -188,12 +190,26 @@ public final class KeyVersions {
 
     /** The same for a change that clients do not see. */
     void store(StoredVersion after) {
+        if (isLockedAnewInClass(after)) {
+            // Its bytes must leave a tier, or be locked there for as long.
+            Revisits.noteVersion(scope, key, after.attributes());
+        }
         StoredVersion current = current();
         if (current != null && current.sequence() == after.sequence()) {
             tx.put(ObjectRows.OBJECTS, reader.objectRow(), after);
         } else {
             tx.put(ObjectRows.VERSIONS, reader.versionRow(after.sequence()), after);
         }
+    }
+
+    private boolean isLockedAnewInClass(StoredVersion after) {
+        VersionLock lock = after.attributes().lock();
+        if (!LockRules.bindsBytes(tx, lock, scope.stamp().lockMillis())
+                || ClassMark.of(after.attributes()).id() == 0) {
+            return false;
+        }
+        StoredVersion before = find(new VersionSelector.Exact(after.id()));
+        return before == null || !before.attributes().lock().equals(lock);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.object;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.HoldDuration;
@@ -10,6 +11,8 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.metaserver.state.bucket.PartitionScope;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
+import io.coffer.metaserver.store.Reader;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -124,6 +127,12 @@ public final class LockRules {
         if (!scope.partition().settings().lock().enabled()) {
             throw new RefusedException(Refusal.INVALID_BUCKET_STATE);
         }
+    }
+
+    /** Whether a lock keeps the bytes of its version from moving to a place that is less safe. */
+    public static boolean bindsBytes(Reader reader, VersionLock lock, long lockMillis) {
+        return lock.forbidsDeletion(lockMillis, false)
+                && ClusterVersionRules.hasReached(reader, KnownVersions.EVENT_HOLDS);
     }
 
     /** Called before a version goes, for whatever reason. */

@@ -2,7 +2,6 @@ package io.coffer.metaserver.state.rewrite;
 
 import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +38,7 @@ final class PrivateContent {
     private final PartitionScope scope;
     private final Transaction tx;
 
-    /** The chains that only one key and class use. The check reads all pieces, so a command makes it once. */
+    /** The chains that only versions which move together use. The check reads all pieces, so a command makes it once. */
     private final Set<Long> privateChains = new HashSet<>();
 
     PrivateContent(PartitionScope scope) {
@@ -70,8 +70,8 @@ final class PrivateContent {
         return new Content.Assembly(copy);
     }
 
-    /** Returns the chain if only versions of this key and storage class use it. Otherwise all those versions get one copy of it, and are stored. */
-    Content.Chain of(Content.Chain chain, String key, ClassMark mark) throws RefusedException {
+    /** Returns the chain if only the selected versions of this key use it. Otherwise all those versions get one copy of it, and are stored. */
+    Content.Chain of(Content.Chain chain, String key, Predicate<StoredVersion> movesAlong) throws RefusedException {
         if (privateChains.contains(chain.id())) {
             return chain;
         }
@@ -81,8 +81,7 @@ final class PrivateContent {
         List<User> users = references == 1
                 ? List.of()
                 : users(chain.id(), key).stream()
-                        .filter(user ->
-                                ClassMark.of(user.version().attributes()).equals(mark))
+                        .filter(user -> movesAlong.test(user.version()))
                         .toList();
         long id = references == 1 || references == users.size() ? chain.id() : copy(pieces, users);
         privateChains.add(id);

@@ -29,6 +29,7 @@ import io.coffer.metaserver.state.content.StoredPiece;
 import io.coffer.metaserver.state.content.StoredRun;
 import io.coffer.metaserver.state.content.VolumeFences;
 import io.coffer.metaserver.state.object.ContentRules;
+import io.coffer.metaserver.state.object.LockRules;
 import io.coffer.metaserver.state.object.StoredVersion;
 import io.coffer.metaserver.state.upload.StoredUpload;
 import io.coffer.metaserver.state.upload.UploadRows;
@@ -40,6 +41,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Applies the {@link RewriteCommand}s. Nothing of a version or part changes except the place of its bytes. */
 public final class RewriteRules {
@@ -155,23 +157,35 @@ public final class RewriteRules {
                         version.content(),
                         at.offset(),
                         at.key(),
-                        ClassMark.of(version.attributes()),
+                        other -> isPlacedAlike(other.attributes(), version.attributes()),
                         replacement,
                         content -> tx.put(at.versions(), at.rowKey(), version.withContent(content)));
     }
 
-    /** The sender may not know yet that a version has left the class of a remote tier. */
-    private static boolean mayMove(ObjectAttributes attributes, RunReplacement replacement) {
+    /** The sender may not know yet that a version has left the class of a remote tier, or has been locked. */
+    private boolean mayMove(ObjectAttributes attributes, RunReplacement replacement) {
         VolumeId to = replacement.successor().volume();
-        return !to.isTier() || ClassMark.of(attributes).id() == to.value();
+        return (!to.isTier() || ClassMark.of(attributes).id() == to.value())
+                && (replacement.takesLocked() || !isLocked(attributes));
     }
 
-    /** @param store puts other content into the row that has this one */
+    private boolean isLocked(ObjectAttributes attributes) {
+        return LockRules.bindsBytes(tx, attributes.lock(), scope.stamp().lockMillis());
+    }
+
+    private boolean isPlacedAlike(ObjectAttributes one, ObjectAttributes other) {
+        return ClassMark.of(one).equals(ClassMark.of(other)) && isLocked(one) == isLocked(other);
+    }
+
+    /**
+     * @param movesAlong selects the versions of the key that may share the move
+     * @param store puts other content into the row that has this one
+     */
     private boolean replaceIn(
             Content content,
             long offset,
             String key,
-            ClassMark mark,
+            Predicate<StoredVersion> movesAlong,
             RunReplacement replacement,
             Consumer<Content> store)
             throws RefusedException {
@@ -188,7 +202,7 @@ public final class RewriteRules {
                         ContentRows.part(own.upload(), part.number()), offset - part.offset(), replacement);
             }
             case Content.Chain shared -> {
-                long chain = privateContent.of(shared, key, mark).id();
+                long chain = privateContent.of(shared, key, movesAlong).id();
                 byte[] row;
                 StoredPiece piece;
                 try (Rows<StoredPiece> rows = tx.scan(
@@ -200,7 +214,7 @@ public final class RewriteRules {
                         piece.content(),
                         offset - piece.offset(),
                         key,
-                        mark,
+                        movesAlong,
                         replacement,
                         now -> tx.put(ContentRows.PIECES, row, piece.withContent(now)));
             }

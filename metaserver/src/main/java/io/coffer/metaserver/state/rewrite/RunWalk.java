@@ -8,10 +8,13 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.rewrite.FindRuns;
 import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.rewrite.FoundRuns;
 import io.coffer.common.metadata.tier.ClassMark;
+import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.Partitions;
 import io.coffer.metaserver.state.bucket.StoredPartition;
@@ -24,6 +27,7 @@ import io.coffer.metaserver.state.content.StoredExtent;
 import io.coffer.metaserver.state.content.StoredPart;
 import io.coffer.metaserver.state.content.StoredPiece;
 import io.coffer.metaserver.state.content.StoredRun;
+import io.coffer.metaserver.state.object.LockRules;
 import io.coffer.metaserver.state.object.ObjectRows;
 import io.coffer.metaserver.state.object.StoredVersion;
 import io.coffer.metaserver.state.upload.StoredUpload;
@@ -50,6 +54,10 @@ public final class RunWalk {
     private final Reader reader;
     private final FindRuns query;
     private final StoredPartition partition;
+
+    /** It is not later than that of the next command, so no run is shown as unlocked that the rules take for locked. */
+    private final long lockMillis;
+
     private final List<FoundRun> found = new ArrayList<>();
     private int steps;
     private long scannedBytes;
@@ -60,6 +68,7 @@ public final class RunWalk {
     private long sequence;
 
     private long storageClass;
+    private @Nullable VersionLock lock;
 
     /** Set when the page is full. */
     private @Nullable RunPosition next;
@@ -68,6 +77,7 @@ public final class RunWalk {
         this.reader = reader;
         this.query = query;
         this.partition = partition;
+        this.lockMillis = Stamp.after(reader).lockMillis();
     }
 
     public static Reply page(Reader reader, FindRuns q) throws RefusedException {
@@ -141,9 +151,14 @@ public final class RunWalk {
         return next == null;
     }
 
+    private void enter(ObjectAttributes attributes) {
+        storageClass = ClassMark.of(attributes).id();
+        lock = LockRules.bindsBytes(reader, attributes.lock(), lockMillis) ? attributes.lock() : null;
+    }
+
     private void addVersion(RunPosition from, StoredVersion version) {
         sequence = version.sequence();
-        storageClass = ClassMark.of(version.attributes()).id();
+        enter(version.attributes());
         if (from.offset() < version.size()) {
             add(version.content(), 0, from, version.modifiedMillis());
         }
@@ -151,7 +166,7 @@ public final class RunWalk {
 
     private void addUpload(RunPosition from, StoredUpload stored) {
         sequence = 0;
-        storageClass = ClassMark.of(stored.attributes()).id();
+        enter(stored.attributes());
         UploadId upload = UploadRows.uploadId(from.rowKey());
         try (Rows<StoredPart> parts = reader.scanPrefix(ContentRows.PARTS, ContentRows.assembly(upload))) {
             for (parts.seek(ContentRows.part(upload, from.part())); next == null && parts.valid(); parts.next()) {
@@ -230,6 +245,7 @@ public final class RunWalk {
                 successor != null && RunMoves.inUse(reader, successor) != null ? successor : null,
                 liveBytes,
                 sequence,
-                storageClass));
+                storageClass,
+                lock));
     }
 }

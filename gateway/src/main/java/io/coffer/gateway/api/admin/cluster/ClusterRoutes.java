@@ -37,7 +37,11 @@ public final class ClusterRoutes {
                         backups(backups),
                         jobs(new JobOperations(parts)),
                         new RestartOperations(parts).routes(),
-                        upgrades(new UpgradeOperations(parts.metadata(), parts.copied(), parts.health()::backups)))
+                        upgrades(new UpgradeOperations(
+                                parts.metadata(),
+                                parts.copied(),
+                                parts.health()::backups,
+                                new StoppingRules(parts.metadata(), parts.buckets(), parts.tiers()))))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -33,9 +33,12 @@ final class UpgradeOperations {
     private final MetadataService metadata;
     private final BooleanSupplier copied;
     private final Supplier<BackupHealth> backups;
+    private final StoppingRules rules;
 
     /** @param copied whether every directory of a store of one process has a copy of the metadata */
-    UpgradeOperations(MetadataService metadata, BooleanSupplier copied, Supplier<BackupHealth> backups) {
+    UpgradeOperations(
+            MetadataService metadata, BooleanSupplier copied, Supplier<BackupHealth> backups, StoppingRules rules) {
+        this.rules = rules;
         this.metadata = metadata;
         this.copied = copied;
         this.backups = backups;
@@ -70,7 +73,11 @@ final class UpgradeOperations {
             @Meaning("A sentence for each obstacle.") List<String> obstacles,
 
             @Meaning("Remarks that do not block the upgrade.")
-            List<String> warnings) {}
+            List<String> warnings,
+
+            @Meaning(
+                    "The lifecycle rules that stop moving locked versions to a remote tier when the upgrade is finished.")
+            List<String> stoppingRules) {}
 
     UpgradeStatus status(AdminRequest request) throws RefusedException, RequestException {
         return status();
@@ -163,7 +170,7 @@ final class UpgradeOperations {
         } else if (backup.lastMillis() == 0) {
             warnings.add("there is no backup of the metadata: 'coffer admin backup create' makes one");
         }
-        return new UpgradeCheck(obstacles.isEmpty(), obstacles, warnings);
+        return new UpgradeCheck(obstacles.isEmpty(), obstacles, warnings, rules.find());
     }
 
     private static void checkMembers(ClusterMap map, MetadataGroup group, List<String> obstacles) {

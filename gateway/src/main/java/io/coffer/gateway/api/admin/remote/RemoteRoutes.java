@@ -158,6 +158,9 @@ public final class RemoteRoutes {
             throw AdminException.invalid(String.valueOf(e.getMessage()));
         }
         request.note("endpoint", remote.endpoint());
+        if (!remote.endpoint().equals(before.endpoint())) {
+            requireNoLockedTier(remote);
+        }
         if (!remote.connectsLike(before)) {
             test(remote);
         }
@@ -165,6 +168,21 @@ public final class RemoteRoutes {
             requireSameStore(remote);
         }
         remotes.put(remote);
+    }
+
+    private void requireNoLockedTier(Remote remote) throws AdminException, RequestException {
+        for (StorageClass defined : classes.all()) {
+            StorageClass.Tier tier = defined.tier();
+            if (tier != null
+                    && tier.remote().equals(remote.name())
+                    && !parts.tiers().mayMove(defined, remote.endpoint())) {
+                throw new AdminException(
+                        409,
+                        "InUse",
+                        "the storage class %s keeps locked versions at this remote; add %s/%s to the setting locks.tiers of the hosts first"
+                                .formatted(defined.name(), remote.endpoint(), tier.bucket()));
+            }
+        }
     }
 
     private void requireSameStore(Remote remote) throws AdminException, RequestException {

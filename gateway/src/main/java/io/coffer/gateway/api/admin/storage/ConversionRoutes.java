@@ -52,7 +52,8 @@ final class ConversionRoutes {
             String bucket,
             String policy,
 
-            @Meaning("RUNNING, BLOCKED while there is a problem, or DONE.")
+            @Meaning(
+                    "RUNNING, BLOCKED while there is a problem, DONE, or PARTIAL if it has ended without some locked versions.")
             String state,
 
             @Meaning("The bytes of the objects and parts that were checked so far.")
@@ -62,6 +63,9 @@ final class ConversionRoutes {
 
             @Meaning("The stored bytes that were written under the new policy, without copies and parity.")
             long rewrittenBytes,
+
+            @Meaning("The stored bytes of locked versions that have kept their former, stronger protection.")
+            long lockedBytes,
 
             String begun,
 
@@ -131,13 +135,15 @@ final class ConversionRoutes {
         Bucket bucket = conversion.bucket();
         ConversionProgress progress = conversion.progress();
         String unfinished = progress.problem().isEmpty() ? "RUNNING" : "BLOCKED";
+        String finished = progress.lockedBytes() == 0 ? "DONE" : "PARTIAL";
         return new ListedConversion(
                 bucket.qualifiedName(),
                 bucket.policy(),
-                progress.stage() == ConversionProgress.Stage.CONVERTED ? "DONE" : unfinished,
+                progress.stage() == ConversionProgress.Stage.CONVERTED ? finished : unfinished,
                 progress.scannedBytes(),
                 buckets.usage(bucket).stream().mapToLong(UsageReply::bytes).sum(),
                 progress.rewrittenBytes(),
+                progress.lockedBytes(),
                 Times.text(bucket.policyChange().millis()),
                 progress.problem());
     }

@@ -60,6 +60,12 @@ public final class TierRoutes {
             @Meaning("Whether clients must restore an object before they read it.")
             boolean archive,
 
+            @Meaning("Whether the remote bucket has versioning.")
+            boolean versioned,
+
+            @Meaning("Whether the setting locks.tiers lets the remote tier hold locked versions.")
+            boolean takesLocked,
+
             @Meaning("ACTIVE, RESCUING after a take-over, RECALLING, RECALLED or REMOVING.")
             String state,
 
@@ -181,6 +187,8 @@ public final class TierRoutes {
                 tier == null ? "" : tier.remote() + "/" + tier.bucket() + "/" + tier.prefix(),
                 tier == null ? "" : tier.remoteClass(),
                 defined.isArchive(),
+                tier != null && tier.versioned(),
+                defined.takesLocked(),
                 state,
                 usage.bytes(),
                 usage.deleting(),
@@ -212,8 +220,9 @@ public final class TierRoutes {
         String policyName = policy == null ? "" : policy.name();
         Optional<StorageClass> existing = find(name);
         if (existing.isPresent()) {
+            StorageClass.Tier known = existing.get().tier();
             if (!existing.get().policy().equals(policyName)
-                    || !Objects.equals(existing.get().tier(), tier)) {
+                    || !Objects.equals(known == null ? null : known.withVersioned(false), tier)) {
                 throw new AdminException(
                         409,
                         "TierExists",
@@ -257,9 +266,6 @@ public final class TierRoutes {
 
     private void requireFree(StorageClass.Tier place, boolean takeOver)
             throws AdminException, RemoteException, RequestException {
-        if (tiers.keepsVersions(place)) {
-            throw AdminException.invalid("the remote bucket has versioning, so deletions would free no space there");
-        }
         Optional<TierOwner> owner = tiers.ownerOf(place);
         boolean isOurs = owner.isPresent()
                 && tiers.classes().all().stream()

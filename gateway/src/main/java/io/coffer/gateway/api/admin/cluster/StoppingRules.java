@@ -1,0 +1,62 @@
+package io.coffer.gateway.api.admin.cluster;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.lifecycle.LifecycleCodec;
+import io.coffer.common.lifecycle.LifecycleRule;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketDocumentReply;
+import io.coffer.common.metadata.bucket.BucketsReply;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.tier.StorageClass;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.tier.Tiers;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Finds the lifecycle rules that move locked versions to a remote tier, which ends with cluster version 7. */
+record StoppingRules(MetadataService metadata, BucketService buckets, Tiers tiers) {
+
+    /** Names each rule with its bucket. */
+    List<String> find() throws RefusedException, RequestException {
+        List<String> found = new ArrayList<>();
+        Set<String> classes = metadata.hasReached(KnownVersions.EVENT_HOLDS) ? Set.of() : refusingClasses();
+        for (String after = classes.isEmpty() ? null : ""; after != null; ) {
+            BucketsReply page = buckets.list(null, "", after, "", Query.MAX_PAGE);
+            for (Bucket bucket : page.buckets()) {
+                if (bucket.state() == Bucket.State.ACTIVE
+                        && bucket.settings().partition().lock().enabled()) {
+                    rulesOf(bucket).stream()
+                            .filter(rule -> rule.enabled()
+                                    && rule.transitions().stream()
+                                            .anyMatch(transition -> classes.contains(transition.storageClass())))
+                            .forEach(rule -> found.add("'" + rule.id() + "' of " + bucket.qualifiedName()));
+                }
+            }
+            after = page.truncated() ? page.buckets().getLast().qualifiedName() : null;
+        }
+        return found;
+    }
+
+    private Set<String> refusingClasses() throws RequestException {
+        Set<String> names = new HashSet<>();
+        for (StorageClass defined : tiers.classes().all()) {
+            if (defined.isActive() && defined.refusesLocked()) {
+                names.add(defined.name());
+            }
+        }
+        return names;
+    }
+
+    private List<LifecycleRule> rulesOf(Bucket bucket) throws RefusedException, RequestException {
+        BucketDocumentReply stored = buckets.stored(bucket, DocumentKind.LIFECYCLE);
+        return stored == null
+                ? List.of()
+                : LifecycleCodec.decode(stored.content()).rules();
+    }
+}

@@ -1,0 +1,309 @@
+package io.coffer.gateway.store.object;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.job.Step;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.ObjectLock;
+import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionChange;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.rewrite.ConversionProgress;
+import io.coffer.common.metadata.rewrite.FindRuns;
+import io.coffer.common.metadata.rewrite.FoundRun;
+import io.coffer.common.metadata.rewrite.RewriteCommand;
+import io.coffer.common.metadata.rewrite.RunReplacement;
+import io.coffer.common.metadata.tier.ClassChange;
+import io.coffer.common.metadata.tier.ClassMark;
+import io.coffer.common.metadata.tier.StorageClass;
+import io.coffer.common.metadata.tier.TierCommand;
+import io.coffer.common.metadata.tier.TierUsage;
+import io.coffer.gateway.store.rewrite.Rewrites;
+import io.coffer.gateway.store.tier.LockSettings;
+import io.coffer.gateway.store.tier.TierLock;
+import io.coffer.gateway.store.tier.TierLocks;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The bytes of locked versions under conversions and storage classes. The bucket begins with three copies. */
+class LockedBytesTest extends RewriteFixture {
+    private static final VolumeId ONE_COPY = new VolumeId(3);
+    private static final long UNTIL = 4_000_000_000_000L;
+    private static final VersionChange RETENTION = retention(UNTIL);
+
+    private final Step mover = rewrites.moves(() -> hash -> true);
+    private final Step upkeep = rewrites.upkeep(() -> hash -> true);
+    private Bucket bucket;
+
+    private static VersionChange retention(long until) {
+        return new VersionChange.Retention(RetentionMode.COMPLIANCE, until, false);
+    }
+
+    @BeforeEach
+    void create() throws Exception {
+        buckets.set(newBucket("vault"), new BucketSetting.Locks(new ObjectLock(true, null)));
+        bucket = group.bucket("vault");
+        group.given()
+                .volume(new Volume(
+                        ONE_COPY,
+                        1,
+                        "replica-1",
+                        new ProtectionScheme.Replicated(1),
+                        Volume.State.OPEN,
+                        members.subList(0, 1)));
+        maps.refresh();
+    }
+
+    private StorageClass tier(boolean isNamedInSettings) throws Exception {
+        remote.hasObjectLock = true;
+        remote.isNamedInSettings = isNamedInSettings;
+        return tiers.define("COLD", "", new StorageClass.Tier("r", "b", "", "", false), false);
+    }
+
+    private ObjectVersion head(String key) {
+        return find(bucket, key, VersionSelector.LATEST).version();
+    }
+
+    private void change(ObjectVersion version, VersionChange change) {
+        group.tell(
+                GROUP,
+                new ObjectCommand.ChangeVersion(
+                        ref(bucket), version.key(), new VersionSelector.Exact(version.version()), change));
+    }
+
+    private byte[] putLocked(String key) throws Exception {
+        byte[] bytes = put(bucket, key, LARGE);
+        change(head(key), RETENTION);
+        return bytes;
+    }
+
+    private void transition(String key, StorageClass to) {
+        group.tell(GROUP, new TierCommand.SetClasses(ref(bucket), List.of(ClassChange.of(head(key), to))));
+    }
+
+    private List<VolumeId> volumes(ObjectVersion version) {
+        return find(bucket, version.key(), new VersionSelector.Exact(version.version())).runs().stream()
+                .map(run -> ((DataRun.ExtentRun) run).slice().volume())
+                .distinct()
+                .toList();
+    }
+
+    private void convert(String policy, Step job) throws Exception {
+        buckets.convert(bucket, policy);
+        finish(job);
+        bucket = group.bucket("vault");
+    }
+
+    private ConversionProgress progress() throws Exception {
+        return buckets.conversions(false).getFirst().progress();
+    }
+
+    private void assertStaysInCluster(String key, byte[] bytes) throws Exception {
+        reclaim();
+        finish(upkeep);
+        assertThat(volumes(head(key))).containsExactly(COPIES);
+        assertThat(ClassMark.of(head(key).attributes())).isEqualTo(ClassMark.NONE);
+        assertThat(tiers.usage(0)).isEqualTo(TierUsage.NONE);
+        assertThat(remote.extents()).isEmpty();
+        assertHas(bucket, key, bytes);
+    }
+
+    @Test
+    void theRulesMoveNoLockedRunForASenderThatHasNotCheckedThePlace() throws Exception {
+        putLocked("k");
+        FoundRun run = group.ask(
+                        GROUP, new FindRuns(ref(bucket), "k", ByteBuffer.allocate(0), Long.MAX_VALUE, false, 1))
+                .runs()
+                .getFirst();
+        ExtentSlice stored = ((DataRun.ExtentRun) run.stored()).slice();
+        RunReplacement unchecked = new RunReplacement(
+                run.position(),
+                RunReplacement.fingerprint(run.stored()),
+                stored.codedAs(stored.extent().successor(System.currentTimeMillis(), random), ONE_COPY));
+
+        assertThat(group.tell(GROUP, new RewriteCommand.ReplaceRuns(ref(bucket), true, List.of(unchecked)))
+                        .count())
+                .isZero();
+        assertThat(volumes(head("k"))).containsExactly(COPIES);
+    }
+
+    @Test
+    void aLockedVersionLosesTheClassOfATierThatTheHostsDoNotName() throws Exception {
+        byte[] bytes = putLocked("k");
+        transition("k", tier(false));
+        finish(mover);
+
+        assertThat(remote.notes).containsOnlyKeys("coffer-tier.json");
+        assertStaysInCluster("k", bytes);
+    }
+
+    @Test
+    void aVersionThatIsLockedWhileItMovesStays() throws Exception {
+        byte[] bytes = put(bucket, "k", LARGE);
+        transition("k", tier(false));
+        remote.afterPut = () -> change(head("k"), new VersionChange.LegalHold(true));
+        finish(mover);
+
+        assertThat(remote.reads.get()).as("it was uploaded").isPositive();
+        assertStaysInCluster("k", bytes);
+    }
+
+    @Test
+    void aVersionThatIsLockedInATierComesBackToNoLessThanTheStoresOwnProtection() throws Exception {
+        byte[] bytes = put(bucket, "k", LARGE);
+        transition("k", tier(false));
+        finish(mover);
+        convert("replica-1", converter);
+
+        change(head("k"), RETENTION);
+        finish(mover);
+
+        assertStaysInCluster("k", bytes);
+    }
+
+    @Test
+    void aNamedTierLocksItsCopyForAsLongAsAnyVersionThatSharesIt() throws Exception {
+        StorageClass vault = tier(true);
+        putLocked("k");
+        share(bucket, "k", bucket, "copy");
+        transition("k", vault);
+        finish(mover);
+        assertThat(volumes(head("k"))).containsExactly(vault.id());
+        assertThat(remote.locks.values()).containsOnly(new TierLock(true, UNTIL, false));
+
+        change(head("k"), new VersionChange.LegalHold(true));
+        finish(mover);
+        assertThat(remote.locks.values()).containsOnly(new TierLock(true, UNTIL, true));
+
+        change(head("copy"), retention(UNTIL + 1));
+        transition("copy", vault);
+        finish(mover);
+        assertThat(slices(bucket, "copy")).isEqualTo(slices(bucket, "k"));
+        assertThat(remote.locks.values()).containsOnly(new TierLock(true, UNTIL + 1000, true));
+        assertThat(remote.locks.keySet()).containsExactlyInAnyOrderElementsOf(remote.extents());
+    }
+
+    @Test
+    void aTierThatCannotLockGetsNoLockedVersionAndTheMoveFails() throws Exception {
+        putLocked("k");
+        transition("k", tier(true));
+        remote.hasObjectLock = false;
+
+        assertThatThrownBy(() -> finish(mover)).hasMessageContaining("cannot be locked");
+        assertThat(volumes(head("k"))).containsExactly(COPIES);
+        assertThat(remote.extents()).isEmpty();
+    }
+
+    @Test
+    void lockedVersionsInATierAreReportedUntilTheHostsNameIt() throws Exception {
+        StorageClass vault = tier(true);
+        byte[] bytes = putLocked("k");
+        put(bucket, "open", LARGE);
+        transition("k", vault);
+        transition("open", vault);
+        finish(mover);
+        // An earlier release has left the same.
+        remote.locks.clear();
+        remote.isNamedInSettings = false;
+
+        finish(upkeep);
+        assertThat(TierLocks.stored(metadata).read().value().values())
+                .singleElement()
+                .satisfies(found -> {
+                    assertThat(found.exposes()).isTrue();
+                    assertThat(found.versions()).isEqualTo(1);
+                    assertThat(found.examples()).containsExactly("vault/k");
+                });
+        assertThat(tiers.mayMove(tiers.classes().all().getFirst(), "https://elsewhere"))
+                .isFalse();
+        assertHas(bucket, "k", bytes);
+
+        remote.isNamedInSettings = true;
+        finish(upkeep);
+        finish(mover);
+        assertThat(TierLocks.stored(metadata).read().value().values()).noneMatch(TierLocks::exposes);
+        assertThat(remote.locks).hasSize(slices(bucket, "k").size());
+    }
+
+    @Test
+    void aWeakerPolicyTakesOnlyTheUnlockedOfTheVersionsThatShareBytes() throws Exception {
+        byte[] bytes = putLocked("k");
+        share(bucket, "k", bucket, "copy");
+        append(bucket, "log", LARGE);
+        append(bucket, "log", LARGE);
+        ObjectVersion older = head("log");
+        change(older, RETENTION);
+        append(bucket, "log", LARGE);
+
+        convert("replica-1", converter);
+
+        assertThat(List.of(head("k"), older))
+                .allSatisfy(version -> assertThat(volumes(version)).containsExactly(COPIES));
+        assertThat(List.of(head("copy"), head("log")))
+                .allSatisfy(version -> assertThat(volumes(version)).containsExactly(ONE_COPY));
+        assertThat(progress().stage()).isEqualTo(ConversionProgress.Stage.CONVERTED);
+        assertThat(progress().lockedBytes()).isGreaterThanOrEqualTo(3L * LARGE);
+        reclaim();
+        assertHas(bucket, "k", bytes);
+    }
+
+    @Test
+    void aWeakerClassLeavesLockedBytesInPlace() throws Exception {
+        putLocked("k");
+        transition("k", tiers.define("THIN", "replica-1", null, false));
+        finish(mover);
+
+        assertThat(volumes(head("k"))).containsExactly(COPIES);
+        assertThat(tiers.usage(0)).isEqualTo(TierUsage.NONE);
+        assertThat(rewrites.metrics().value("coffer.locked.kept.bytes")).isEqualTo(LARGE);
+    }
+
+    @Test
+    void anEqualProtectionTakesLockedVersionsAlsoIntoPacks() throws Exception {
+        putLocked("large");
+        for (int i = 0; i < 8; i++) {
+            put(bucket, "small" + i, SMALL);
+            change(head("small" + i), RETENTION);
+        }
+
+        convert("ec-4+2", converter);
+        ahead = ahead.plusHours(2);
+        finish(rewrites.packing(() -> hash -> true, Duration.ofHours(1)));
+
+        assertThat(List.of("large", "small0"))
+                .allSatisfy(key -> assertThat(volumes(head(key))).containsExactly(CODED));
+        assertThat(progress().lockedBytes()).isZero();
+    }
+
+    @Test
+    void theHostsCanAllowAWeakerProtection() throws Exception {
+        putLocked("k");
+        Rewrites allowing = new Rewrites(
+                metadata,
+                maps,
+                buckets,
+                writer,
+                tiers,
+                new LockSettings(List.of(), true),
+                Runnable::run,
+                InstantSource.system());
+
+        convert("replica-1", allowing.conversion(() -> hash -> true));
+
+        assertThat(volumes(head("k"))).containsExactly(ONE_COPY);
+        assertThat(progress().lockedBytes()).isZero();
+    }
+}
