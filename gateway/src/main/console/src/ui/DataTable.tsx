@@ -43,6 +43,8 @@ export function DataTable<T>({ label, rows, columns, rowKey, isSelected, empty }
     enabled: virtual,
     estimateSize: () => ROW_HEIGHT,
     overscan: 20,
+    // By default it scrolls to the present position when it starts, which would cancel a scroll that the user has begun.
+    scrollToFn: () => {},
     scrollMargin: (body.current?.getBoundingClientRect().top ?? 0) + window.scrollY,
   }).getVirtualItems();
   const first = virtual ? (visible[0]?.index ?? 0) : 0;

@@ -70,6 +70,7 @@ class ExplorerIT {
             assertThat(large).hasSize(1).isEqualTo(small);
 
             console.page().keyboard().press("End");
+            assertThat(console.link("0999")).isVisible();
             assertThat(console.text("2,000 shown")).isVisible();
             console.page().keyboard().press("Home");
             console.button("Sort by size").click();
