@@ -13,6 +13,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,7 @@ class ClusterWalksIT {
             cluster = started;
             history = ClusterHistory.start("ClusterWalksIT", cluster.gateways());
             try {
+                gatewaysTellTheClustersTime();
                 othersTakeOver();
                 history.awaitProgress();
                 maintainADataserver();
@@ -207,6 +209,17 @@ class ClusterWalksIT {
                     + load.retries() + " retries, the longest took "
                     + load.longest().toMillis() + " ms");
             assertThat(load.failures()).isEmpty();
+        }
+    }
+
+    /** Clients correct their clocks by the header. The gateways' hosts are off by an hour or more. */
+    private void gatewaysTellTheClustersTime() throws Exception {
+        for (URI gateway : cluster.gateways()) {
+            Instant earliest = Instant.now().minus(Duration.ofMinutes(10));
+            Instant told = Instant.ofEpochMilli(gateway.toURL().openConnection().getDate());
+            assertThat(told)
+                    .as("the Date of %s", gateway)
+                    .isBetween(earliest, Instant.now().plus(Duration.ofMinutes(10)));
         }
     }
 

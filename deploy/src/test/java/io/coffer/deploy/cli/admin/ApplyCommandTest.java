@@ -16,6 +16,7 @@ import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -202,8 +203,7 @@ final class ApplyCommandTest {
 
         Files.writeString(file, "buckets: [{name: first}]\nkeys: [{access-key: APP, secret: hush-of-app}]");
         try (CofferServer own = start("own", file.toString());
-                StoreClient client = new StoreClient(new StoreClient.Target(
-                        own.s3(), "us-east-1", "APP", "hush-of-app", "", Trust.SYSTEM, InstantSource.system()))) {
+                StoreClient client = new StoreClient(target(own.s3(), "APP", "hush-of-app"))) {
             assertThat(client.bucket("GET", "first", "", new byte[0]).status()).isEqualTo(200);
         }
     }
@@ -214,16 +214,7 @@ final class ApplyCommandTest {
         assertApplies(yaml.formatted(false));
         Path file = Files.writeString(directory.resolve("state.yaml"), yaml.formatted(true));
 
-        try (Store store = new Store(
-                new StoreClient.Target(
-                        server.admin(),
-                        "us-east-1",
-                        "ROOTKEY",
-                        "root-secret",
-                        "",
-                        Trust.SYSTEM,
-                        InstantSource.system()),
-                Optional.of(server.s3()))) {
+        try (Store store = new Store(target(server.admin(), "ROOTKEY", "root-secret"), Optional.of(server.s3()))) {
             Plan plan = StateFile.read(file.toString(), Map.of()).plan(store, false, _ -> {});
             assertThat(plan.size()).isOne();
             assertThat(json("key", "list", "--account", "waiting")).isEmpty();
@@ -241,16 +232,7 @@ final class ApplyCommandTest {
                   keys: [{access-key: KILLED1, secret: hush-killed}, {access-key: KILLED2, secret: hush-killed}]
                 """);
         List<JsonNode> seen = new ArrayList<>();
-        try (Store store = new Store(
-                new StoreClient.Target(
-                        server.admin(),
-                        "us-east-1",
-                        "ROOTKEY",
-                        "root-secret",
-                        "",
-                        Trust.SYSTEM,
-                        InstantSource.system()),
-                Optional.of(server.s3()))) {
+        try (Store store = new Store(target(server.admin(), "ROOTKEY", "root-secret"), Optional.of(server.s3()))) {
             StateFile.read(file.toString(), Map.of())
                     .plan(store, false, _ -> {})
                     .apply(_ -> json("key", "list", "--account", "killed").forEach(seen::add));
@@ -268,8 +250,7 @@ final class ApplyCommandTest {
         String rules = """
                 <?xml version="1.1"?><LifecycleConfiguration><Rule><ID>theirs</ID><Filter><Prefix>&#1;</Prefix></Filter>\
                 <Status>Enabled</Status><Expiration><Days>9</Days></Expiration></Rule></LifecycleConfiguration>""";
-        try (StoreClient client = new StoreClient(new StoreClient.Target(
-                server.s3(), "us-east-1", "ROOTKEY", "root-secret", "", Trust.SYSTEM, InstantSource.system()))) {
+        try (StoreClient client = new StoreClient(target(server.s3(), "ROOTKEY", "root-secret"))) {
             assertThat(client.bucket("PUT", "odd-rules", "lifecycle", rules.getBytes(StandardCharsets.UTF_8))
                             .status())
                     .isEqualTo(200);
@@ -318,10 +299,13 @@ final class ApplyCommandTest {
     }
 
     private static String s3(String key, String secret, String bucket, String subresource) throws IOException {
-        try (StoreClient client = new StoreClient(new StoreClient.Target(
-                server.s3(), "us-east-1", key, secret, "", Trust.SYSTEM, InstantSource.system()))) {
+        try (StoreClient client = new StoreClient(target(server.s3(), key, secret))) {
             return new String(
                     client.bucket("GET", bucket, subresource, new byte[0]).body(), StandardCharsets.UTF_8);
         }
+    }
+
+    private static StoreClient.Target target(URI address, String key, String secret) {
+        return new StoreClient.Target(address, "us-east-1", key, secret, "", Trust.SYSTEM, InstantSource.system());
     }
 }
