@@ -108,6 +108,17 @@ record RemoteVersions(RemoteClient client, String bucket, String key) {
             return before;
         }
         TierLock wanted = before.and(least);
+        // A retention cannot be taken back, so it comes last. Otherwise each failed attempt would leave a locked object
+        // behind.
+        if (wanted.untilMillis() != 0 && before.untilMillis() == 0) {
+            requirePermitted(s3 ->
+                    s3.getObjectRetention(get -> get.bucket(bucket).key(key).versionId(version)));
+        }
+        if (wanted.hold() != before.hold()) {
+            requirePermitted(s3 ->
+                    s3.getObjectLegalHold(get -> get.bucket(bucket).key(key).versionId(version)));
+            setHold(version, ObjectLockLegalHoldStatus.ON);
+        }
         if (wanted.untilMillis() != before.untilMillis() || wanted.compliance() != before.compliance()) {
             boolean changesMode = before.untilMillis() != 0 && wanted.compliance() != before.compliance();
             client.call(s3 -> s3.putObjectRetention(put -> put.bucket(bucket)
@@ -121,15 +132,26 @@ record RemoteVersions(RemoteClient client, String bucket, String key) {
                                             : ObjectLockRetentionMode.GOVERNANCE)
                             .retainUntilDate(Instant.ofEpochMilli(wanted.untilMillis())))));
         }
-        if (wanted.hold() != before.hold()) {
-            setHold(version, ObjectLockLegalHoldStatus.ON);
-        }
         TierLock after = lockOf(version);
         if (!after.covers(least)) {
-            throw new RemoteException(
-                    "the remote does not show the lock that it was given; its key needs s3:GetObjectRetention and s3:GetObjectLegalHold");
+            throw new RemoteException("the remote does not show the lock that it was given");
         }
         return after;
+    }
+
+    /** A HEAD hides a lock that the key may not read. Any other refusal means that the object has none yet. */
+    private void requirePermitted(RemoteClient.Call<?> read) throws RemoteException {
+        try {
+            client.call(read);
+        } catch (RemoteException e) {
+            if (e.status() == 403) {
+                throw new RemoteException(
+                        "the remote's key needs s3:GetObjectRetention and s3:GetObjectLegalHold: " + e.getMessage());
+            }
+            if (e.status() != 400 && e.status() != 404) {
+                throw e;
+            }
+        }
     }
 
     private void setHold(String version, ObjectLockLegalHoldStatus status) throws RemoteException {

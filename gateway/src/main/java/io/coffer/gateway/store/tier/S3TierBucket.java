@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.tier;
 
+import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.gateway.core.cache.Caches;
 import io.coffer.gateway.core.error.RequestException;
@@ -219,7 +220,8 @@ public final class S3TierBucket implements TierBucket {
 
     @Override
     public boolean mayHoldLockedAt(String endpoint) {
-        return locks.names(endpoint, tier.bucket());
+        // A new pairing gives that remote any endpoint.
+        return !tier.remote().equals(RemoteBucket.PAIR) && locks.names(endpoint, tier.bucket());
     }
 
     @Override

@@ -7,12 +7,30 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.id.AccountId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.lifecycle.LifecycleCodec;
+import io.coffer.common.lifecycle.LifecycleFilter;
+import io.coffer.common.lifecycle.LifecycleRule;
+import io.coffer.common.lifecycle.LifecycleRules;
+import io.coffer.common.lifecycle.LifecycleTransition;
+import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.bucket.ObjectLock;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.tier.StorageClass;
+import io.coffer.gateway.store.metadata.BucketCache;
+import io.coffer.gateway.store.object.BucketService;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -124,6 +142,51 @@ final class AdminUpgradeTest extends AdminFixture {
         assertThat(texts(status.get("waitsFor")))
                 .containsExactly("the metaserver that leads the system group knows version 1 alone");
         assertThat(run("POST", "/v1/upgrade/finish", "").status()).isEqualTo(409);
+    }
+
+    @Test
+    void theCheckNamesTheRulesThatMoveLockedVersionsToATier() throws Exception {
+        cluster(node(4, Node.Role.DATASERVER, Node.State.UP), KnownVersions.OWN);
+        group.given().group(new MetadataGroup(GroupId.ONLY_BUCKETS, List.of(id(1), id(2), id(3))));
+        for (int next = KnownVersions.FIRST + 1; next <= KnownVersions.DISK_FAULTS; next++) {
+            group.tell(new ClusterCommand.RaiseClusterVersion(next));
+            group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(next));
+        }
+        StorageClass.stored(metadata)
+                .update(_ -> List.of(
+                        new StorageClass(VolumeId.ofTier(16), "CODED", "ec-4+2", null, StorageClass.State.ACTIVE),
+                        new StorageClass(
+                                VolumeId.ofTier(32),
+                                "COLD",
+                                "",
+                                new StorageClass.Tier("r", "b", "", "", false),
+                                StorageClass.State.ACTIVE)));
+        List<LifecycleRule> rules = Stream.of("CODED", "COLD")
+                .map(to -> new LifecycleRule(
+                        "to " + to,
+                        true,
+                        false,
+                        LifecycleFilter.ALL,
+                        null,
+                        null,
+                        0,
+                        false,
+                        List.of(new LifecycleTransition(to, false, 1, null, 0))))
+                .toList();
+        BucketService service = new BucketService(metadata, new BucketCache(metadata, InstantSource.system()));
+        for (String name : List.of("plain", "vault")) {
+            service.set(
+                    group.given().bucket(name, new AccountId("000000000001")),
+                    new BucketSetting.Versions(Versioning.ENABLED));
+            service.put(
+                    group.bucket(name),
+                    DocumentKind.LIFECYCLE,
+                    LifecycleCodec.encode(new LifecycleRules(rules, false)));
+        }
+        service.set(group.bucket("vault"), new BucketSetting.Locks(new ObjectLock(true, null)));
+
+        assertThat(texts(ok("GET", "/v1/upgrade/check", "").get("stoppingRules")))
+                .containsExactly("'to COLD' of vault");
     }
 
     @Test
