@@ -165,9 +165,9 @@ public final class OperationCatalog {
         offer(new GetBucketVersioning(buckets, parts.buckets()), "");
         offer(new PutBucketVersioning(buckets, parts.buckets(), parts.documents()), "no MFA delete");
         offerAccess(parts, buckets, accounts, lists);
-        offer(new ListObjects(metadata, buckets, objects.list()), "");
-        offer(new ListObjectsV2(metadata, buckets, objects.list(), parts.access()), "");
-        offer(new ListObjectVersions(metadata, buckets, objects.list(), parts.access()), "");
+        offer(new ListObjects(metadata, buckets, objects), "");
+        offer(new ListObjectsV2(metadata, buckets, objects, parts.access()), "");
+        offer(new ListObjectVersions(metadata, buckets, objects, parts.access()), "");
 
         PutObject put = new PutObject(objects, buckets, described, expiry);
         offer(new PostObject(put), WRITE_LIMITS);
@@ -299,8 +299,11 @@ public final class OperationCatalog {
         refuse(
                 all,
                 "Coffer lacks this feature",
+                "GetBucketDefaultStorageClass",
+                "GetPart",
                 "PutBucketAbac",
                 "PutBucketAnalyticsConfiguration",
+                "PutBucketDefaultStorageClass",
                 "PutBucketIntelligentTieringConfiguration",
                 "PutBucketMetricsConfiguration");
         refuse(all, "objects are encrypted as they were written", "UpdateObjectEncryption");

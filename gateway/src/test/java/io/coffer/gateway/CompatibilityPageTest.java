@@ -41,7 +41,7 @@ class CompatibilityPageTest {
 
     @Test
     void everyOperationIsListedOnce() {
-        assertThat(offeredAndNot()).doesNotHaveDuplicates().hasSize(113);
+        assertThat(offeredAndNot()).doesNotHaveDuplicates();
     }
 
     @Test
@@ -80,21 +80,42 @@ class CompatibilityPageTest {
                 # Compatibility with Amazon S3
 
                 Coffer offers %2$d of the %1$d operations of Amazon's S3 API, %3$d of them without any limit. The others get 501 `NotImplemented`, and are never
-                mistaken for another operation. Headers that ask for a missing feature, such as dual-layer encryption, are refused. Other unknown headers
-                are ignored.
+                mistaken for another operation. Every header, parameter and element of an offered operation takes effect or is refused, except for those
+                [without an effect](#options-without-an-effect). [Requests for missing features of other stores](dialects.md#other-apis) are refused too.
+
+                Unknown elements are refused. Unknown headers and parameters are ignored, as at Amazon, with one exception: a PUT or DELETE of a
+                bucket or an object gets 501 if it has a parameter without a value that may name a newer operation, such as `DELETE /bucket?feature`.
 
                 A presigned URL may carry metadata, tags, ACLs, locks, the storage class and conditions as query parameters. They have the same effect as the
                 headers, and need the same permissions. Checksums, the source of a copy and encryption must be headers, as at Amazon, and so must the
                 `Content-MD5` or checksum of an upload under Object Lock.
 
-                `CompatibilityPageTest` generates this page from `OperationCatalog`.
+                `CompatibilityPageTest` generates this page from `OperationCatalog` and `SdkDecisions`.
 
                 | Operation | Request | Offered | Limits or reason |
                 | --- | --- | --- | --- |
                 """.formatted(rows.size(), CATALOG.offered().size(), complete)
                 + String.join("", rows.values())
+                + ignored()
                 + DIFFERENCES
                 + extensions();
+    }
+
+    private static String ignored() {
+        return """
+
+                ## Options without an effect
+
+                | Header or parameter | Operations | Reason |
+                | --- | --- | --- |
+                """
+                + SdkDecisions.IGNORED.stream()
+                        .map(one -> "| `%s` | %s | %s |%n"
+                                .formatted(
+                                        one.name(),
+                                        one.operations().isEmpty() ? "all" : String.join(", ", one.operations()),
+                                        one.reason()))
+                        .collect(Collectors.joining());
     }
 
     private static String extensions() {

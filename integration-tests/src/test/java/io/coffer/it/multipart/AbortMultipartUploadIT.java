@@ -6,9 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.MultipartUpload;
 
 @ExtendWith(StoreExtension.class)
 class AbortMultipartUploadIT {
@@ -47,6 +52,23 @@ class AbortMultipartUploadIT {
                                 RequestBody.fromString("late")));
         assertThat(store.s3().listMultipartUploads(list -> list.bucket(bucket)).uploads())
                 .isEmpty();
+    }
+
+    @Test
+    void obeysAConditionOnTheTimeOfItsBeginning() {
+        String upload = Multipart.create(store, bucket, "k");
+        Supplier<List<MultipartUpload>> open = () ->
+                store.s3().listMultipartUploads(list -> list.bucket(bucket)).uploads();
+        Consumer<Instant> abortIf = time -> store.s3()
+                .abortMultipartUpload(
+                        abort -> abort.bucket(bucket).key("k").uploadId(upload).ifMatchInitiatedTime(time));
+        Instant initiated = open.get().getFirst().initiated();
+
+        assertRefused(412, "PreconditionFailed", () -> abortIf.accept(initiated.minusSeconds(1)));
+        assertThat(open.get()).hasSize(1);
+        abortIf.accept(initiated);
+        assertThat(open.get()).isEmpty();
+        abortIf.accept(initiated); // A missing upload meets the condition.
     }
 
     @Test

@@ -49,10 +49,12 @@ final class V2Signature {
             "abac",
             "annotation",
             "attributes",
+            "default-storage-class",
             "encryption",
             "intelligent-tiering",
             "legal-hold",
             "ownershipControls",
+            "part",
             "policyStatus",
             "publicAccessBlock",
             "retention");
@@ -162,7 +164,7 @@ final class V2Signature {
         TreeMap<String, String> signed = new TreeMap<>();
         for (QueryParameters.Parameter parameter : query.list()) {
             String name = parameter.name();
-            if (Subresources.includes(parameter)
+            if (Subresources.includes(parameter, query)
                     || SIGNED_PARAMETERS.contains(name)
                     || dialects && name.equals(POSITION)) {
                 signed.putIfAbsent(name, parameter.value());

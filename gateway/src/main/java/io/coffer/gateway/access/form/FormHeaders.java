@@ -47,6 +47,9 @@ final class FormHeaders {
             "x-amz-signature",
             "x-amz-trailer");
 
+    /** An append, and MinIO's list of further keys under which the file is to be stored. */
+    private static final Set<String> UNOFFERED = Set.of("x-amz-write-offset-bytes", "x-minio-fanout-list");
+
     private static final String TOKEN_SPECIALS = "!#$%&'*+-.^_`|~";
 
     private FormHeaders() {}
@@ -81,7 +84,7 @@ final class FormHeaders {
 
     /** Empty for a field that says nothing of the object or the answer. */
     private static String headerName(String field) throws RequestException {
-        if (field.equals("x-amz-write-offset-bytes")) {
+        if (UNOFFERED.contains(field)) {
             throw new RequestException(RequestError.NOT_IMPLEMENTED).with("Header", field);
         }
         if (field.equals("acl") || field.equals("tagging")) {

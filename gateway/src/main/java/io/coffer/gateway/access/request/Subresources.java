@@ -12,6 +12,9 @@ public final class Subresources {
     /** MinIO's. It counts only with the name of an event as its value, because links to objects may have such a parameter of their own. */
     public static final String EVENTS = "events";
 
+    /** GetPart's. It counts only beside the id of an upload, for the same reason. */
+    private static final String PART = "part";
+
     public static final Set<String> ALL = Set.of(
             "abac",
             "accelerate",
@@ -24,6 +27,7 @@ public final class Subresources {
             "coffer-search",
             "compose",
             "cors",
+            "default-storage-class",
             "delete",
             "encryption",
             EVENTS,
@@ -43,6 +47,7 @@ public final class Subresources {
             "notification",
             "object-lock",
             "ownershipControls",
+            PART,
             "policy",
             "policyStatus",
             "publicAccessBlock",
@@ -67,7 +72,7 @@ public final class Subresources {
     public static Set<String> in(QueryParameters query) {
         Set<String> found = null;
         for (QueryParameters.Parameter parameter : query.list()) {
-            if (includes(parameter)) {
+            if (includes(parameter, query)) {
                 if (found == null) {
                     found = new TreeSet<>();
                 }
@@ -77,8 +82,12 @@ public final class Subresources {
         return found == null ? Set.of() : found;
     }
 
-    public static boolean includes(QueryParameters.Parameter parameter) {
-        return ALL.contains(parameter.name())
-                && (!parameter.name().equals(EVENTS) || parameter.value().startsWith("s3:"));
+    /** Whether a parameter of the query is a subresource. */
+    public static boolean includes(QueryParameters.Parameter parameter, QueryParameters query) {
+        return switch (parameter.name()) {
+            case EVENTS -> parameter.value().startsWith("s3:");
+            case PART -> query.contains(UploadIds.PARAMETER);
+            default -> ALL.contains(parameter.name());
+        };
     }
 }

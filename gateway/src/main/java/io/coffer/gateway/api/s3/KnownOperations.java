@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * 405. @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/API_Operations.html">S3: operations</a>
  */
 final class KnownOperations {
-    /** Kind of target, method, subresource, name. */
+    /** Kind of target, method, subresources, name. */
     private static final String TABLE = """
             BUCKET DELETE analytics DeleteBucketAnalyticsConfiguration
             BUCKET DELETE cors DeleteBucketCors
@@ -33,6 +33,7 @@ final class KnownOperations {
             BUCKET GET acl GetBucketAcl
             BUCKET GET analytics GetBucketAnalyticsConfiguration
             BUCKET GET cors GetBucketCors
+            BUCKET GET default-storage-class GetBucketDefaultStorageClass
             BUCKET GET encryption GetBucketEncryption
             BUCKET GET intelligent-tiering GetBucketIntelligentTieringConfiguration
             BUCKET GET inventory GetBucketInventoryConfiguration
@@ -64,6 +65,7 @@ final class KnownOperations {
             BUCKET PUT acl PutBucketAcl
             BUCKET PUT analytics PutBucketAnalyticsConfiguration
             BUCKET PUT cors PutBucketCors
+            BUCKET PUT default-storage-class PutBucketDefaultStorageClass
             BUCKET PUT encryption PutBucketEncryption
             BUCKET PUT intelligent-tiering PutBucketIntelligentTieringConfiguration
             BUCKET PUT inventory PutBucketInventoryConfiguration
@@ -90,6 +92,7 @@ final class KnownOperations {
             OBJECT GET annotation GetObjectAnnotation
             OBJECT GET attributes GetObjectAttributes
             OBJECT GET legal-hold GetObjectLegalHold
+            OBJECT GET part&uploadId GetPart
             OBJECT GET retention GetObjectRetention
             OBJECT GET tagging GetObjectTagging
             OBJECT GET torrent GetObjectTorrent
@@ -117,7 +120,7 @@ final class KnownOperations {
 
     private static final Map<Key, String> NAMES = parse();
 
-    private record Key(Route.Kind kind, String method, String subresource) {}
+    private record Key(Route.Kind kind, String method, Set<String> subresources) {}
 
     private KnownOperations() {}
 
@@ -125,15 +128,13 @@ final class KnownOperations {
         Map<Key, String> names = new HashMap<>();
         TABLE.lines().forEach(line -> {
             String[] words = line.split(" ", -1);
-            names.put(new Key(Route.Kind.valueOf(words[0]), words[1], words[2]), words[3]);
+            names.put(new Key(Route.Kind.valueOf(words[0]), words[1], Set.of(words[2].split("&", -1))), words[3]);
         });
         return names;
     }
 
     /** The operation that a request with these subresources means; null when S3 has none. */
     static @Nullable String name(Route.Kind kind, String method, Set<String> subresources) {
-        return subresources.size() == 1
-                ? NAMES.get(new Key(kind, method, subresources.iterator().next()))
-                : null;
+        return NAMES.get(new Key(kind, method, subresources));
     }
 }

@@ -8,33 +8,40 @@ import io.coffer.gateway.api.s3.operation.bucket.ResourceTags;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.HostMatch;
+import io.coffer.gateway.core.http.Headers;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Recognises the requests of other APIs that arrive at the S3 address and look like S3, so that none is taken for an S3 operation. */
 final class OtherApis {
     private static final String CONTROL = "/v20180820/";
     private static final String BUCKET_TAGS = CONTROL + "tags/arn:aws:s3:::";
     private static final String REPLICATION = "MinIO's control of replication";
+    private static final String QUALITY_OF_SERVICE = "MinIO's quality of service";
+    private static final String DIRECTORY_BUCKETS = "ListDirectoryBuckets";
 
     /** Parameters of the service and of buckets. Without its parameter, such a request would list, create or delete a bucket. */
-    private static final Map<String, String> ON_BUCKETS = Map.of(
-            "replication-check",
-            REPLICATION,
-            "replication-metrics",
-            REPLICATION,
-            "replication-reset",
-            REPLICATION,
-            "replication-reset-status",
-            REPLICATION,
-            "mdsearch",
-            "Ceph's search of metadata",
-            "usage",
-            "Ceph's report of usage",
-            "searchmetadata",
-            "Dell ECS's search of metadata");
+    private static final Map<String, String> ON_BUCKETS = Map.ofEntries(
+            Map.entry("max-directory-buckets", DIRECTORY_BUCKETS),
+            Map.entry("minio-inventory", "MinIO's inventory"),
+            Map.entry("qos", QUALITY_OF_SERVICE),
+            Map.entry("qos-metrics", QUALITY_OF_SERVICE),
+            Map.entry("replication-check", REPLICATION),
+            Map.entry("replication-metrics", REPLICATION),
+            Map.entry("replication-reset", REPLICATION),
+            Map.entry("replication-reset-cancel", REPLICATION),
+            Map.entry("replication-reset-status", REPLICATION),
+            Map.entry("mdsearch", "Ceph's search of metadata"),
+            Map.entry("usage", "Ceph's report of usage"),
+            Map.entry("searchmetadata", "Dell ECS's search of metadata"));
 
     private static final Map<String, String> ON_OBJECTS = Map.of("lambdaArn", "MinIO's transformation of objects");
+
+    /** The form of a subresource's name, without the parameters of plain writes and the headers that links carry in their queries. */
+    private static final Pattern LIKE_SUBRESOURCE = Pattern.compile(
+            "(?!x-|if-|content-|response-|(cache-control|expires|partNumber|versionId)$)[a-z][A-Za-z_-]+");
 
     private OtherApis() {}
 
@@ -76,9 +83,55 @@ final class OtherApis {
         for (QueryParameters.Parameter parameter : parsed.query().list()) {
             String feature = features.get(parameter.name());
             if (feature != null) {
-                throw new RequestException(RequestError.NOT_IMPLEMENTED, feature + " is not offered by this server.");
+                throw notOffered(feature);
+            }
+            if (isUnknownSubresource(parameter, parsed)) {
+                throw notOffered("The subresource '" + parameter.name() + "'");
             }
         }
+        String feature = featureOfHeaders(parsed);
+        if (feature != null) {
+            throw notOffered(feature);
+        }
+    }
+
+    /**
+     * Whether the request would write or delete a bucket or an object, although it seems to be meant for an operation that is newer than this
+     * server. Reads are left alone, because links carry parameters of their own.
+     */
+    private static boolean isUnknownSubresource(QueryParameters.Parameter parameter, Request parsed) {
+        return parameter.value().isEmpty()
+                && (parsed.method().equals("PUT") || parsed.method().equals("DELETE"))
+                && !parsed.isControlCall()
+                && LIKE_SUBRESOURCE.matcher(parameter.name()).matches()
+                && Subresources.in(parsed.query()).isEmpty();
+    }
+
+    /** The missing feature that only a header tells from an ordinary request; null for none. */
+    private static @Nullable String featureOfHeaders(Request parsed) {
+        Headers headers = parsed.headers();
+        if (parsed.target() instanceof Target.Service) {
+            return String.valueOf(headers.first("authorization")).contains("/s3express/") ? DIRECTORY_BUCKETS : null;
+        }
+        return switch (parsed.method()) {
+            case "GET", "HEAD" -> readsInsideZip(parsed) ? "MinIO's reading inside ZIP archives" : null;
+            // The body is empty, because the server is to fetch the bytes from the client's memory.
+            case "PUT" -> headers.contains("x-amz-rdma-token") ? "An upload by RDMA" : null;
+            case "POST" -> headers.contains("x-amz-request-route") ? "WriteGetObjectResponse" : null;
+            default -> null;
+        };
+    }
+
+    private static boolean readsInsideZip(Request parsed) {
+        return Boolean.parseBoolean(parsed.headers().first("x-minio-extract"))
+                && (parsed.target() instanceof Target.ObjectTarget
+                                ? parsed.key()
+                                : String.valueOf(parsed.query().first("prefix")))
+                        .contains(".zip/");
+    }
+
+    private static RequestException notOffered(String feature) {
+        return new RequestException(RequestError.NOT_IMPLEMENTED, feature + " is not offered by this server.");
     }
 
     private static boolean isWatch(Request parsed) {

@@ -3,6 +3,7 @@ package io.coffer.gateway.core.xml;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.tier.VersionRestore;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Function;
@@ -43,9 +44,10 @@ public record ListObjectsResult(
                 @Nullable String nextToken) implements Position {}
     }
 
-    public ByteBuffer toXml(XmlStyle style) {
+    /** @param restores those to show with their entries */
+    public ByteBuffer toXml(XmlStyle style, List<VersionRestore> restores) {
         XmlWriter xml = new XmlWriter(BYTES_AROUND + BYTES_PER_ENTRY * entries.size()).in(style);
-        ListingXml listing = new ListingXml(xml, urlEncoded);
+        ListingXml listing = new ListingXml(xml, urlEncoded, restores);
         xml.root("ListBucketResult").element("Name", bucket);
         listing.name("Prefix", prefix);
         switch (position) {
@@ -81,6 +83,7 @@ public record ListObjectsResult(
             listing.owner(object.owner(), canonicalIds);
         }
         xml.element("StorageClass", ListingXml.storageClass(object));
+        listing.restoreStatus(object);
         listing.attributes(object);
         xml.close("Contents");
     }

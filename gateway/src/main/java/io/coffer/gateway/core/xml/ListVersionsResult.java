@@ -3,6 +3,7 @@ package io.coffer.gateway.core.xml;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.tier.VersionRestore;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Function;
@@ -32,9 +33,10 @@ public record ListVersionsResult(
     private static final int BYTES_PER_ENTRY = 480;
     private static final int BYTES_AROUND = 1024;
 
-    public ByteBuffer toXml(XmlStyle style) {
+    /** @param restores those to show with their entries */
+    public ByteBuffer toXml(XmlStyle style, List<VersionRestore> restores) {
         XmlWriter xml = new XmlWriter(BYTES_AROUND + BYTES_PER_ENTRY * entries.size()).in(style);
-        ListingXml listing = new ListingXml(xml, urlEncoded);
+        ListingXml listing = new ListingXml(xml, urlEncoded, restores);
         xml.root("ListVersionsResult").element("Name", bucket);
         listing.name("Prefix", prefix);
         listing.name("KeyMarker", keyMarker);
@@ -69,6 +71,7 @@ public record ListVersionsResult(
         listing.owner(version.owner(), canonicalIds);
         if (!version.deleteMarker()) {
             xml.element("StorageClass", ListingXml.storageClass(version));
+            listing.restoreStatus(version);
             listing.attributes(version);
         }
         xml.close(element);

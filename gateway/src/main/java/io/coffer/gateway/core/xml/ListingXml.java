@@ -5,11 +5,13 @@ import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.tier.VersionRestore;
 import io.coffer.gateway.core.header.TagSet;
 import io.coffer.gateway.core.header.TaggingHeader;
 import io.coffer.gateway.core.header.UriEncoding;
 import io.coffer.gateway.core.header.UserMetadata;
 import io.coffer.gateway.core.http.Headers;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,10 +27,20 @@ final class ListingXml {
 
     private final XmlWriter xml;
     private final boolean urlEncoded;
+    private final Map<Restored, VersionRestore> restores = new HashMap<>();
+
+    private record Restored(String key, long sequence) {}
 
     ListingXml(XmlWriter xml, boolean urlEncoded) {
+        this(xml, urlEncoded, List.of());
+    }
+
+    /** @param restores those that the listing is to show */
+    ListingXml(XmlWriter xml, boolean urlEncoded, List<VersionRestore> restores) {
         this.xml = xml;
         this.urlEncoded = urlEncoded;
+        restores.forEach(
+                one -> this.restores.put(new Restored(one.key(), one.version().sequence()), one));
     }
 
     /** An element with a key, prefix or delimiter. */
@@ -62,6 +74,19 @@ final class ListingXml {
 
     void owner(AccountId account, Function<AccountId, String> canonicalIds) {
         xml.open("Owner").element("ID", canonicalIds.apply(account)).close("Owner");
+    }
+
+    void restoreStatus(ObjectVersion object) {
+        VersionRestore restore = restores.isEmpty()
+                ? null
+                : restores.get(new Restored(object.key(), object.version().sequence()));
+        if (restore != null) {
+            xml.open("RestoreStatus").element("IsRestoreInProgress", restore.isOngoing());
+            if (!restore.isOngoing()) {
+                xml.second("RestoreExpiryDate", restore.expiresMillis());
+            }
+            xml.close("RestoreStatus");
+        }
     }
 
     /** MinIO's elements for the content headers, user metadata and tags. A version has them only if its listing has asked for them. */

@@ -28,6 +28,7 @@ public record ReplicationConfiguration(String role, Map<RemoteBucket, List<Repli
     private static final String ROOT = "ReplicationConfiguration";
     private static final String ARN = "arn:aws:s3:::";
     private static final Pattern DESTINATION = Pattern.compile(ARN + RemoteBucket.FORM);
+    private static final String MULTI_REGION_KEY = "UseSourceMultiRegionKey";
     private static final int MAX_RULES = 1000;
     private static final int MAX_ID_CHARS = 255;
     private static final int MAX_TEXT_CHARS = 2048;
@@ -140,7 +141,13 @@ public record ReplicationConfiguration(String role, Map<RemoteBucket, List<Repli
     }
 
     private static LifecycleFilter filter(XmlElement element) throws RequestException {
-        XmlElement and = element.only(Set.of("Prefix", "Tag", "And")).child("And");
+        XmlElement and = element.child("And");
+        if (element.has("Not") || and != null && and.has("Not")) {
+            throw new RequestException(
+                    RequestError.NOT_IMPLEMENTED,
+                    "A replication filter cannot exclude objects with Not. Name the prefixes or tags to replicate.");
+        }
+        element.only(Set.of("Prefix", "Tag", "And"));
         if (element.children().size() > 1) {
             throw XmlElement.malformed("a Filter with several conditions needs And");
         }
@@ -169,6 +176,18 @@ public record ReplicationConfiguration(String role, Map<RemoteBucket, List<Repli
                 "ReplicationTime",
                 "Metrics"));
         XmlElement encryption = destination.child("EncryptionConfiguration");
+        if (encryption != null
+                && Objects.equals(
+                        status(encryption.only(Set.of("ReplicaKmsKeyID", MULTI_REGION_KEY)), MULTI_REGION_KEY), true)) {
+            throw new RequestException(
+                    RequestError.NOT_IMPLEMENTED,
+                    "There are no multi-Region keys here. Name the destination's key in ReplicaKmsKeyID.");
+        }
+        XmlElement translation = destination.child("AccessControlTranslation");
+        if (translation != null
+                && !translation.only(Set.of("Owner")).requiredWordOf("Owner").equals("Destination")) {
+            throw XmlElement.malformed("the Owner of AccessControlTranslation must be Destination");
+        }
         String storageClass = text(destination, "StorageClass");
         String key = encryption == null ? "" : text(encryption, "ReplicaKmsKeyID");
         if (!(storageClass + key).matches("[!-~]*")) {
@@ -178,9 +197,24 @@ public record ReplicationConfiguration(String role, Map<RemoteBucket, List<Repli
                 storageClass,
                 key,
                 text(destination, "Account"),
-                status(destination, "Metrics"),
-                status(destination, "ReplicationTime"),
-                destination.has("AccessControlTranslation"));
+                timedStatus(destination.child("Metrics"), "EventThreshold"),
+                timedStatus(destination.child("ReplicationTime"), "Time"),
+                translation != null);
+    }
+
+    /** The status of an element that may also name a time, for which Amazon allows one value. */
+    private static @Nullable Boolean timedStatus(@Nullable XmlElement element, String timeName)
+            throws RequestException {
+        if (element == null) {
+            return null;
+        }
+        boolean enabled = isEnabled(element.only(Set.of("Status", timeName)));
+        XmlElement time = element.child(timeName);
+        String minutes = time == null ? "" : text(time.only(Set.of("Minutes")), "Minutes");
+        if (enabled && !minutes.isEmpty() && !minutes.equals(Integer.toString(MINUTES))) {
+            throw RequestException.invalidArgument(timeName + " must be " + MINUTES + " minutes.", "Minutes", minutes);
+        }
+        return enabled;
     }
 
     private static XmlElement required(XmlElement parent, String name) throws RequestException {
@@ -201,7 +235,7 @@ public record ReplicationConfiguration(String role, Map<RemoteBucket, List<Repli
 
     private static @Nullable Boolean status(XmlElement parent, String name) throws RequestException {
         XmlElement child = parent.child(name);
-        return child == null ? null : isEnabled(child);
+        return child == null ? null : isEnabled(child.only(Set.of("Status")));
     }
 
     private static boolean isEnabled(XmlElement element) throws RequestException {

@@ -18,7 +18,7 @@ public final class RestoreRequest {
 
     public static int parseDays(ByteBuffer document) throws RequestException {
         XmlElement root = XmlElement.parse(document, "RestoreRequest");
-        if (root.has("SelectParameters") || root.has("OutputLocation")) {
+        if (root.has("Type") || root.has("SelectParameters") || root.has("OutputLocation")) {
             throw new RequestException(
                     RequestError.NOT_IMPLEMENTED, "A restore cannot run a query or write to another place.");
         }

@@ -25,6 +25,19 @@ public record Disclosure(Permissions permissions) {
     private static final String READ_TAGS = "s3:GetObjectTagging";
     private static final String STORAGE_CLASS = "x-amz-storage-class";
 
+    /** Shows only the storage class. */
+    public static final Disclosure NOTHING = new Disclosure(new Permissions() {
+        @Override
+        public boolean allowsAll(String action, String prefix) {
+            return false;
+        }
+
+        @Override
+        public @Nullable Permit ask(String action, String key, @Nullable String versionId) {
+            return null;
+        }
+    });
+
     /** One sender's permissions on the objects of one bucket. */
     public interface Permissions {
         /** Whether policies allow the action on every object that is or will be under the prefix. AccessDenied if they cannot tell. */

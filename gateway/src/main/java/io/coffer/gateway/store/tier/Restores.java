@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.tier;
 
+import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.lifecycle.LifecycleDay;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -14,9 +15,14 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Orders the restores of archived versions, and tells whether clients may read one. Other versions cost no call. Thread-safe; blocks. */
 public record Restores(MetadataService metadata) {
+    /** Each archived version costs one call, so a page of them is shared among threads. */
+    private static final int VERSIONS_PER_THREAD = 64;
 
     /** The restore that is in progress or has not expired. */
     public Optional<VersionRestore> of(Bucket bucket, ObjectVersion version) throws RequestException {
@@ -39,6 +45,23 @@ public record Restores(MetadataService metadata) {
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }
+    }
+
+    /** The same for a page of versions, which must have all their attributes. The result has no order. */
+    public List<VersionRestore> ofAll(Bucket bucket, List<ObjectVersion> versions) throws RequestException {
+        List<ObjectVersion> archived =
+                versions.stream().filter(Restores::isArchived).toList();
+        Queue<VersionRestore> found = new ConcurrentLinkedQueue<>();
+        try {
+            Parallel.forEach(
+                    "restore-status",
+                    archived.size() / VERSIONS_PER_THREAD,
+                    archived,
+                    version -> of(bucket, version).ifPresent(found::add));
+        } catch (CancellationException e) {
+            throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+        }
+        return List.copyOf(found);
     }
 
     /** InvalidObjectState for an archived version that is not restored. */

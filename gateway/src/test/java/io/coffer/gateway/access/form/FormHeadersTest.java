@@ -106,6 +106,7 @@ class FormHeadersTest {
         "x-amz-meta-a b, x, INVALID_ARGUMENT",
         "x-amz-meta-ä, x, INVALID_ARGUMENT",
         "'x-amz-meta-a:', x, INVALID_ARGUMENT",
+        "x-minio-fanout-list, {}, NOT_IMPLEMENTED",
         "x-amz-write-offset-bytes, 3, NOT_IMPLEMENTED"
     })
     void whatCannotBeIsRefused(String name, String value, RequestError error) {

@@ -111,6 +111,13 @@ final class OtherApisTest {
         "GET, /?events=s3%3AObjectCreated%3A%2A, stream of events",
         "DELETE, /photos?events=, stream of events",
         "PUT, /photos?replication-reset, control of replication",
+        "PUT, /photos?replication-reset-cancel=, control of replication",
+        "PUT, /photos?qos=, quality of service",
+        "GET, /photos?qos-metrics=, quality of service",
+        "DELETE, /photos?id=a&minio-inventory=, inventory",
+        "GET, /?max-directory-buckets=1000, ListDirectoryBuckets",
+        "DELETE, /photos?nextFeature, nextFeature",
+        "PUT, /photos/k?next-feature=&id=a, next-feature",
         "DELETE, /photos?mdsearch, search of metadata",
         "GET, /photos/k?lambdaArn=a, transformation of objects"
     })
@@ -124,5 +131,73 @@ final class OtherApisTest {
         }
         owner.ok("PUT", "/photos/k", "content");
         assertThat(owner.ok("GET", "/photos/k?events=1", "").text()).isEqualTo("content");
+    }
+
+    @Test
+    void optionsThatSelectNoOperationAreIgnored() {
+        owner.ok("PUT", "/photos/k?user=ann&x-trace=&content-type=&cache-control=&1700000000", "content");
+        assertThat(owner.ok("GET", "/photos/k?part=2&download", "").text()).isEqualTo("content");
+        owner.ok("GET", "/photos?fresh", "");
+        owner.ok("GET", "/photos/k", "", "x-minio-extract", "true");
+        owner.ok("DELETE", "/photos/k?tagging&fresh", "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GET, /, Authorization, AWS4-HMAC-SHA256 Credential=K/20270309/us-east-1/s3express/aws4_request",
+        "GET, /photos?list-type=2&prefix=a.zip/, x-minio-extract, true",
+        "HEAD, /photos/a.zip/file, x-minio-extract, true",
+        "PUT, /photos/k, x-amz-rdma-token, 1234",
+        "POST, /WriteGetObjectResponse, x-amz-request-route, a"
+    })
+    void aMissingFeatureIsRecognisedByItsHeader(String method, String target, String header, String value) {
+        assertThat(store.visit("localhost", method, target, header, value).status())
+                .isEqualTo(501);
+    }
+
+    @Test
+    void anArchiveToExtractIsRefusedWhereMinioWouldExtractIt() {
+        String extract = "X-Amz-Meta-Snowball-Auto-Extract";
+        FakeExchange refused = owner.send("PUT", "/photos/a.tar", "archive", extract, "true");
+        assertThat(refused.status()).isEqualTo(501);
+        assertThat(refused.text()).contains("does not extract archives");
+        assertThat(owner.send("HEAD", "/photos/a.tar", "").status()).isEqualTo(404);
+
+        owner.ok("PUT", "/photos/a.tar", "archive", extract, "false");
+        owner.ok(
+                "PUT",
+                "/photos/b.tar",
+                "",
+                "x-amz-copy-source",
+                "photos/a.tar",
+                "x-amz-metadata-directive",
+                "REPLACE",
+                extract,
+                "true");
+        assertThat(owner.ok("HEAD", "/photos/b.tar", "").headers().first(extract))
+                .isEqualTo("true");
+    }
+
+    @Test
+    void aPurgeIsRefusedUnlessAPlainDeletionDoesTheSame() {
+        String[] purge = {"x-minio-force-delete", "true"};
+        for (String key : new String[] {"a", "a/", "a/b", "ab"}) {
+            owner.ok("PUT", "/photos/" + key, "content");
+        }
+        assertThat(owner.send("DELETE", "/photos/a", "", purge).status()).isEqualTo(501);
+        assertThat(owner.send("DELETE", "/photos/a/", "", purge).status()).isEqualTo(501);
+        assertThat(owner.ok("GET", "/photos?list-type=2", "").text()).contains("<KeyCount>4<");
+        for (String key : new String[] {"a/b", "a/", "a"}) {
+            owner.ok("DELETE", "/photos/" + key, "", purge);
+        }
+        assertThat(owner.ok("GET", "/photos?list-type=2", "").text()).contains("<KeyCount>1<");
+
+        owner.ok(
+                "PUT",
+                "/photos?versioning",
+                "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>");
+        assertThat(owner.send("DELETE", "/photos/ab", "", purge).status()).isEqualTo(501);
+        owner.ok("DELETE", "/photos/ab?versionId=null", "", purge);
+        owner.ok("DELETE", "/photos", "", purge);
     }
 }

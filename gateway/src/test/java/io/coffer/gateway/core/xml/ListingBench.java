@@ -58,6 +58,6 @@ public class ListingBench {
                         new ListObjectsResult.Position.Token(null, null, "token"),
                         entries,
                         null)
-                .toXml(XmlStyle.AMAZON);
+                .toXml(XmlStyle.AMAZON, List.of());
     }
 }

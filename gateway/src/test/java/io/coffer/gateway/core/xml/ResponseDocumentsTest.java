@@ -50,7 +50,7 @@ class ResponseDocumentsTest {
                 List.of(new Entry.Item<>(object("a b", false)), new Entry.CommonPrefix<>("c d/"));
         ListObjectsResult.Position token = new ListObjectsResult.Position.Token("a", null, "next");
         assertThat(text(new ListObjectsResult("b", "p q", "/", 2, true, true, token, entries, id -> "canonical")
-                        .toXml(XmlStyle.AMAZON)))
+                        .toXml(XmlStyle.AMAZON, List.of())))
                 .isEqualTo("<ListBucketResult" + NS + "><Name>b</Name><Prefix>p+q</Prefix><StartAfter>a</StartAfter>"
                         + "<NextContinuationToken>next</NextContinuationToken><KeyCount>2</KeyCount><MaxKeys>2</MaxKeys>"
                         + "<Delimiter>/</Delimiter><EncodingType>url</EncodingType><IsTruncated>true</IsTruncated>"
@@ -61,7 +61,7 @@ class ResponseDocumentsTest {
                         + "<CommonPrefixes><Prefix>c+d/</Prefix></CommonPrefixes></ListBucketResult>");
         ListObjectsResult.Position marker = new ListObjectsResult.Position.Marker("", null);
         assertThat(text(new ListObjectsResult("b", "", null, 1000, false, false, marker, List.of(), null)
-                        .toXml(XmlStyle.AMAZON)))
+                        .toXml(XmlStyle.AMAZON, List.of())))
                 .isEqualTo("<ListBucketResult" + NS + "><Name>b</Name><Prefix/><Marker/><MaxKeys>1000</MaxKeys>"
                         + "<IsTruncated>false</IsTruncated></ListBucketResult>");
     }
@@ -72,7 +72,7 @@ class ResponseDocumentsTest {
                 List.of(new Entry.Item<>(object("a", true)), new Entry.Item<>(object("b", false)));
         assertThat(text(new ListVersionsResult(
                                 "b", "", null, "", "", "b", "null", 2, false, true, entries, id -> "canonical")
-                        .toXml(XmlStyle.AMAZON)))
+                        .toXml(XmlStyle.AMAZON, List.of())))
                 .isEqualTo("<ListVersionsResult" + NS + "><Name>b</Name><Prefix/><KeyMarker/><VersionIdMarker/>"
                         + "<NextKeyMarker>b</NextKeyMarker><NextVersionIdMarker>null</NextVersionIdMarker>"
                         + "<MaxKeys>2</MaxKeys><IsTruncated>true</IsTruncated>"

@@ -190,7 +190,8 @@ public final class BucketConfigurations {
                         "s3:PutReplicationConfiguration",
                         Documents::readRequired,
                         MAX_LIFECYCLE_BYTES)
-                .but("existing objects are [replicated](../use/replication.md) too; the role has no effect");
+                .but(
+                        "existing objects are [replicated](../use/replication.md) too; the role has no effect; no `Not` in filters, and no multi-Region keys");
         entry("requestPayment", new RequestPaymentCodec())
                 .get("GetBucketRequestPayment", "s3:GetBucketRequestPayment", null)
                 .put(

@@ -21,6 +21,7 @@ import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.ListVersionsResult;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketLister;
+import io.coffer.gateway.store.object.ObjectService;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -36,13 +37,13 @@ public final class ListObjectVersions implements Operation {
 
     private final MetadataService metadata;
     private final Buckets buckets;
-    private final BucketLister lister;
+    private final ObjectService objects;
     private final AccessCheck access;
 
-    public ListObjectVersions(MetadataService metadata, Buckets buckets, BucketLister lister, AccessCheck access) {
+    public ListObjectVersions(MetadataService metadata, Buckets buckets, ObjectService objects, AccessCheck access) {
         this.metadata = metadata;
         this.buckets = buckets;
-        this.lister = lister;
+        this.objects = objects;
         this.access = access;
     }
 
@@ -58,8 +59,9 @@ public final class ListObjectVersions implements Operation {
         String versionMarker = ListParameters.text(request, VERSION_MARKER);
         VersionSelector afterVersion = afterVersion(keyMarker, versionMarker);
         Bucket bucket = buckets.of(request);
-        BucketLister.Page<ObjectVersion> page = listing.versions(
-                lister, bucket, keyMarker, afterVersion, ObjectListing.disclosure(request, bucket, access));
+        ObjectListing.Listed listed = listing.versions(
+                objects, bucket, keyMarker, afterVersion, ObjectListing.disclosure(request, bucket, access));
+        BucketLister.Page<ObjectVersion> page = listed.page();
         Owners owners = Owners.ofObjects(metadata, request.identity(), bucket, ObjectListing.owners(page));
         return S3Response.xml(
                 200,
@@ -77,7 +79,7 @@ public final class ListObjectVersions implements Operation {
                                 page.truncated(),
                                 page.entries(),
                                 owners::canonicalId)
-                        .toXml(XmlStyles.of(request)));
+                        .toXml(XmlStyles.of(request), listed.restores()));
     }
 
     private static @Nullable VersionSelector afterVersion(String keyMarker, String versionMarker)

@@ -17,6 +17,7 @@ import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.ListObjectsResult;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketLister;
+import io.coffer.gateway.store.object.ObjectService;
 import java.util.Set;
 
 /** Lists current objects in the first version of the API, whose pages continue after a marker. */
@@ -26,12 +27,12 @@ public final class ListObjects implements Operation {
 
     private final MetadataService metadata;
     private final Buckets buckets;
-    private final BucketLister lister;
+    private final ObjectService objects;
 
-    public ListObjects(MetadataService metadata, Buckets buckets, BucketLister lister) {
+    public ListObjects(MetadataService metadata, Buckets buckets, ObjectService objects) {
         this.metadata = metadata;
         this.buckets = buckets;
-        this.lister = lister;
+        this.objects = objects;
     }
 
     @Override
@@ -48,7 +49,8 @@ public final class ListObjects implements Operation {
         ObjectListing listing = ObjectListing.of(request);
         String marker = ListParameters.text(request, "marker");
         Bucket bucket = buckets.of(request);
-        BucketLister.Page<ObjectVersion> page = listing.page(lister, bucket, listing.behind(marker));
+        ObjectListing.Listed listed = listing.objects(objects, bucket, listing.behind(marker), null);
+        BucketLister.Page<ObjectVersion> page = listed.page();
         // Without a delimiter, clients go on from the last key.
         String next = page.truncated() && listing.delimiter() != null ? ObjectListing.last(page) : null;
         Owners owners = Owners.ofObjects(metadata, request.identity(), bucket, ObjectListing.owners(page));
@@ -65,6 +67,6 @@ public final class ListObjects implements Operation {
                                 new ListObjectsResult.Position.Marker(marker, next),
                                 page.entries(),
                                 owners::canonicalId)
-                        .toXml(XmlStyles.of(request)));
+                        .toXml(XmlStyles.of(request), listed.restores()));
     }
 }

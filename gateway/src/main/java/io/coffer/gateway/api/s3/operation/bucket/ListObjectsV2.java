@@ -19,6 +19,7 @@ import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.ListObjectsResult;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketLister;
+import io.coffer.gateway.store.object.ObjectService;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -33,13 +34,13 @@ public final class ListObjectsV2 implements Operation {
 
     private final MetadataService metadata;
     private final Buckets buckets;
-    private final BucketLister lister;
+    private final ObjectService objects;
     private final AccessCheck access;
 
-    public ListObjectsV2(MetadataService metadata, Buckets buckets, BucketLister lister, AccessCheck access) {
+    public ListObjectsV2(MetadataService metadata, Buckets buckets, ObjectService objects, AccessCheck access) {
         this.metadata = metadata;
         this.buckets = buckets;
-        this.lister = lister;
+        this.objects = objects;
         this.access = access;
     }
 
@@ -54,8 +55,9 @@ public final class ListObjectsV2 implements Operation {
         String token = request.query().first("continuation-token");
         String startAfter = request.query().first("start-after");
         Bucket bucket = buckets.of(request);
-        BucketLister.Page<ObjectVersion> page = listing.page(
-                lister, bucket, after(token, startAfter), ObjectListing.disclosure(request, bucket, access));
+        ObjectListing.Listed listed = listing.objects(
+                objects, bucket, after(token, startAfter), ObjectListing.disclosure(request, bucket, access));
+        BucketLister.Page<ObjectVersion> page = listed.page();
         String next = page.truncated() ? ContinuationToken.of(ObjectListing.last(page)) : null;
         return S3Response.xml(
                 200,
@@ -70,7 +72,7 @@ public final class ListObjectsV2 implements Operation {
                                 new ListObjectsResult.Position.Token(startAfter, token, next),
                                 page.entries(),
                                 owners(request, bucket, page))
-                        .toXml(XmlStyles.of(request)));
+                        .toXml(XmlStyles.of(request), listed.restores()));
     }
 
     /** A token says where to go on; only the first page starts after a name. */

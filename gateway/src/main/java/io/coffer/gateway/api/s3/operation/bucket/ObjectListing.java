@@ -5,28 +5,47 @@ import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.tier.VersionRestore;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.ListParameters;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.VersionIds;
+import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.feature.search.Disclosure;
 import io.coffer.gateway.store.object.BucketLister;
+import io.coffer.gateway.store.object.ObjectService;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The parameters that the three listings of objects share. */
-record ObjectListing(String prefix, @Nullable String delimiter, boolean urlEncoded, int limit) {
+record ObjectListing(String prefix, @Nullable String delimiter, boolean urlEncoded, int limit, boolean withRestores) {
+    private static final String OPTIONAL_ATTRIBUTES = "x-amz-optional-object-attributes";
+
+    /** A page as the sender is to see it, with the restores of its entries if the request asks for them. */
+    record Listed(BucketLister.Page<ObjectVersion> page, List<VersionRestore> restores) {}
 
     static ObjectListing of(Request request) throws RequestException {
         return new ObjectListing(
                 ListParameters.text(request, "prefix"),
                 ListParameters.delimiter(request),
                 ListParameters.urlEncoded(request),
-                ListParameters.limit(request, "max-keys"));
+                ListParameters.limit(request, "max-keys"),
+                asksForRestores(request.headers()));
+    }
+
+    private static boolean asksForRestores(Headers headers) throws RequestException {
+        List<String> lines = headers.all(OPTIONAL_ATTRIBUTES);
+        for (String line : lines) {
+            if (!Stream.of(line.split(",", -1)).map(String::strip).allMatch("RestoreStatus"::equals)) {
+                throw RequestException.invalidArgument("Invalid attribute name specified.", OPTIONAL_ATTRIBUTES, line);
+            }
+        }
+        return !lines.isEmpty();
     }
 
     /** Where a page goes on behind the name of an object or of a common prefix. */
@@ -34,33 +53,41 @@ record ObjectListing(String prefix, @Nullable String delimiter, boolean urlEncod
         return ListParameters.behind(marker, prefix, delimiter);
     }
 
-    /** A page of current objects. */
-    BucketLister.Page<ObjectVersion> page(BucketLister lister, Bucket bucket, String after) throws RequestException {
-        return lister.objects(bucket, prefix, delimiterOrEmpty(), after, limit);
+    /** A page of current objects, with the tags and metadata that a disclosure allows if there is one. */
+    Listed objects(ObjectService objects, Bucket bucket, String after, @Nullable Disclosure disclosure)
+            throws RequestException {
+        boolean attributes = withRestores || disclosure != null;
+        BucketLister.Page<ObjectVersion> page =
+                objects.list().objects(bucket, prefix, delimiterOrEmpty(), after, limit, attributes);
+        return new Listed(attributes ? shown(page, disclosure, false) : page, restores(objects, bucket, page));
     }
 
-    /** The same, with the tags and metadata that a disclosure allows if there is one. */
-    BucketLister.Page<ObjectVersion> page(
-            BucketLister lister, Bucket bucket, String after, @Nullable Disclosure disclosure) throws RequestException {
-        return disclosed(
-                lister.objects(bucket, prefix, delimiterOrEmpty(), after, limit, disclosure != null),
-                disclosure,
-                false);
-    }
-
-    /** A page of versions. */
-    BucketLister.Page<ObjectVersion> versions(
-            BucketLister lister,
+    /** The same for a page of versions. */
+    Listed versions(
+            ObjectService objects,
             Bucket bucket,
             String marker,
             @Nullable VersionSelector afterVersion,
             @Nullable Disclosure disclosure)
             throws RequestException {
-        return disclosed(
-                lister.versions(
-                        bucket, prefix, delimiterOrEmpty(), behind(marker), afterVersion, limit, disclosure != null),
-                disclosure,
-                true);
+        boolean attributes = withRestores || disclosure != null;
+        BucketLister.Page<ObjectVersion> page = objects.list()
+                .versions(bucket, prefix, delimiterOrEmpty(), behind(marker), afterVersion, limit, attributes);
+        return new Listed(attributes ? shown(page, disclosure, true) : page, restores(objects, bucket, page));
+    }
+
+    private List<VersionRestore> restores(ObjectService objects, Bucket bucket, BucketLister.Page<ObjectVersion> page)
+            throws RequestException {
+        if (!withRestores) {
+            return List.of();
+        }
+        List<ObjectVersion> versions = new ArrayList<>();
+        for (Entry<ObjectVersion> entry : page.entries()) {
+            if (entry instanceof Entry.Item<ObjectVersion>(ObjectVersion version)) {
+                versions.add(version);
+            }
+        }
+        return objects.lookup().restores().ofAll(bucket, versions);
     }
 
     /** Null unless the request asks for tags and metadata, as MinIO's clients do. */
@@ -68,12 +95,11 @@ record ObjectListing(String prefix, @Nullable String delimiter, boolean urlEncod
         return "true".equals(request.query().first("metadata")) ? Disclosure.to(request, bucket, access) : null;
     }
 
-    private static BucketLister.Page<ObjectVersion> disclosed(
-            BucketLister.Page<ObjectVersion> page, @Nullable Disclosure disclosure, boolean versions)
+    /** Removes the attributes that the sender has not asked for or may not read. */
+    private static BucketLister.Page<ObjectVersion> shown(
+            BucketLister.Page<ObjectVersion> page, @Nullable Disclosure asked, boolean versions)
             throws RequestException {
-        if (disclosure == null) {
-            return page;
-        }
+        Disclosure disclosure = asked == null ? Disclosure.NOTHING : asked;
         List<Entry<ObjectVersion>> entries = new ArrayList<>();
         for (Entry<ObjectVersion> entry : page.entries()) {
             entries.add(

@@ -20,6 +20,7 @@ import io.coffer.gateway.core.xml.ListObjectsResult;
 import io.coffer.gateway.feature.search.Disclosure;
 import io.coffer.gateway.feature.search.SearchParameters;
 import io.coffer.gateway.feature.search.Searches;
+import java.util.List;
 import java.util.Set;
 
 /** Finds current objects by their metadata. Policies see it as a listing of its prefix without a delimiter. */
@@ -67,6 +68,6 @@ public record SearchObjects(Buckets buckets, Searches searches, AccessCheck acce
                                         .<Entry<ObjectVersion>>map(Entry.Item::new)
                                         .toList(),
                                 null)
-                        .toXml(XmlStyles.of(request)));
+                        .toXml(XmlStyles.of(request), List.of()));
     }
 }

@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.s3.operation.object;
 
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.DeleteReply;
 import io.coffer.common.metadata.object.DeleteTarget;
 import io.coffer.common.metadata.object.VersionSelector;
@@ -11,6 +12,7 @@ import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.Keys;
 import io.coffer.gateway.core.header.VersionIds;
@@ -24,6 +26,7 @@ public final class DeleteObject implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "DeleteObject", Route.of("DELETE", Route.Kind.OBJECT), Set.of("s3:DeleteObject"), BodyPolicy.NONE);
 
+    private static final String PURGE = "x-minio-force-delete";
     private static final int NO_CONTENT = 204;
 
     private final ObjectService objects;
@@ -48,6 +51,9 @@ public final class DeleteObject implements Operation {
         DeleteTarget target = DeleteConditions.target(key, version, request.headers());
         Bucket bucket = buckets.of(request);
         DeleteConditions.refuseBypass(request.headers(), bucket);
+        if (version == null && Boolean.parseBoolean(request.headers().first(PURGE))) {
+            refusePurge(bucket, key);
+        }
         DeleteReply reply = objects.delete(bucket, target);
         Headers.Builder response = new Headers.Builder();
         if (reply.deleteMarker()) {
@@ -59,5 +65,20 @@ public final class DeleteObject implements Operation {
             VersionIds.write(bucket, reply.version(), reply.nullVersion(), response);
         }
         return S3Response.empty(NO_CONTENT, response.build());
+    }
+
+    /**
+     * MinIO's purge removes all versions of a key and of the keys below it. Many programs ask for it with every deletion, so it is refused only
+     * where a plain deletion would do less.
+     */
+    private void refusePurge(Bucket bucket, String key) throws RequestException {
+        String folder = key.endsWith("/") ? key : key + "/";
+        if (bucket.versioning() != Versioning.UNVERSIONED
+                || !objects.list().objects(bucket, folder, "", key, 1).entries().isEmpty()) {
+            throw new RequestException(
+                            RequestError.NOT_IMPLEMENTED,
+                            "This server does not purge versions or folders in one request. List them, and delete each.")
+                    .with("Header", PURGE);
+        }
     }
 }

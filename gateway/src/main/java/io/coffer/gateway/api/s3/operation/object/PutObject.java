@@ -13,6 +13,7 @@ import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.ChecksumFields;
 import io.coffer.gateway.core.header.UnofferedHeaders;
@@ -32,6 +33,8 @@ import java.util.Set;
 public final class PutObject implements Operation {
     private static final OperationSpec SPEC =
             new OperationSpec("PutObject", Route.of("PUT", Route.Kind.OBJECT), Set.of("s3:PutObject"), BodyPolicy.DATA);
+
+    private static final String EXTRACT = "x-amz-meta-snowball-auto-extract";
 
     private final ObjectService objects;
     private final Buckets buckets;
@@ -55,6 +58,7 @@ public final class PutObject implements Operation {
     @Override
     public S3Response handle(Request request) throws RequestException, IOException {
         Headers headers = request.headers();
+        refuseArchiveToExtract(request);
         AppendForm append = AppendForm.ofPut(request);
         if (append != null) {
             return appends.append(request, append);
@@ -82,5 +86,16 @@ public final class PutObject implements Operation {
         VersionIds.writeMade(reply.version(), reply.nullVersion(), response);
         expiry.ofObject(bucket, key, stored.size(), plain.tags(), reply.modifiedMillis(), response);
         return S3Response.empty(200, response.build());
+    }
+
+    /** Only this operation has that meaning in MinIO. In copies, multipart uploads, replicas and Swift's API the header is plain metadata. */
+    private static void refuseArchiveToExtract(Request request) throws RequestException {
+        if (Boolean.parseBoolean(request.headers().first(EXTRACT))
+                && !request.write().isOfSwift()) {
+            throw new RequestException(
+                            RequestError.NOT_IMPLEMENTED,
+                            "This server does not extract archives. Upload the files one by one.")
+                    .with("Header", EXTRACT);
+        }
     }
 }
