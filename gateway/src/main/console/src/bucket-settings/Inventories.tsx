@@ -47,6 +47,8 @@ const FIELDS = [
   "ObjectLockRetainUntilDate",
   "ObjectLockMode",
   "ObjectLockLegalHoldStatus",
+  "ObjectLockEventHoldStatus",
+  "ObjectLockEventHoldDuration",
   "BucketKeyStatus",
   "ChecksumAlgorithm",
   "ObjectAccessControlList",

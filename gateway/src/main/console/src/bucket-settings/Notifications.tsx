@@ -36,6 +36,7 @@ const EVENTS = [
   "s3:LifecycleExpiration:*",
   "s3:ObjectTagging:*",
   "s3:ObjectAcl:Put",
+  "s3:ObjectRetention:Put",
 ];
 
 const summary = ({ QueueArn, TopicArn, LambdaFunctionArn, Events = [] }: Rule) =>

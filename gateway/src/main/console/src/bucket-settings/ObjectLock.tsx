@@ -1,4 +1,5 @@
 import { SimpleGrid, Text } from "@mantine/core";
+import { useState } from "react";
 import type { Fields } from "./EditDialog";
 import { ChoiceField, FlagField, NumberField, SelectField, Warning } from "./fields";
 import { SettingCard, useStored, useSwitchedOff } from "./SettingCard";
@@ -6,10 +7,14 @@ import { inS3 } from "./stores";
 import { t } from "./texts";
 import { versioning } from "./Versioning";
 
-interface Retention {
-  Mode?: string;
+interface Period {
   Days?: number;
   Years?: number;
+}
+
+interface Retention extends Period {
+  Mode?: string;
+  DefaultEventHold?: Period;
 }
 
 interface Configuration {
@@ -37,18 +42,55 @@ export function ObjectLock() {
 function summary({ ObjectLockEnabled, Rule }: Configuration): string {
   if (!ObjectLockEnabled) return t.off;
   if (!Rule?.DefaultRetention) return t.lockWithoutDefault;
-  const { Mode, Days = 0, Years } = Rule.DefaultRetention;
-  return t.lockWithDefault(Years ? t.years(Years) : t.days(Days), Mode === "COMPLIANCE" ? t.compliance : t.governance);
+  const { Mode, DefaultEventHold, ...period } = Rule.DefaultRetention;
+  const mode = Mode === "COMPLIANCE" ? t.compliance : t.governance;
+  if (!DefaultEventHold) return t.lockWithDefault(words(period), mode);
+  return t.lockWithEventHold(words(DefaultEventHold), mode, period.Days || period.Years ? words(period) : "");
+}
+
+const words = ({ Days = 0, Years }: Period) => (Years ? t.years(Years) : t.days(Days));
+
+/** An empty field of an optional period leaves it out. */
+function PeriodFields({ label, optional, value, onChange }: Fields<Period> & { label: string; optional?: boolean }) {
+  const [chosenYears, setChosenYears] = useState(false);
+  const length = value.Years ?? value.Days;
+  const inYears = length === undefined ? chosenYears : value.Years !== undefined;
+  const change = (years: boolean, typed = optional ? undefined : 0) => {
+    setChosenYears(years);
+    onChange({ Days: years ? undefined : typed, Years: years ? typed : undefined });
+  };
+  return (
+    <SimpleGrid cols={2}>
+      <NumberField
+        label={label}
+        required={!optional}
+        value={length || undefined}
+        onChange={(typed) => change(inYears, typed || undefined)}
+      />
+      <SelectField
+        label={t.unit}
+        choices={{ days: t.unitDays, years: t.unitYears }}
+        value={inYears ? "years" : "days"}
+        onChange={(unit) => change(unit === "years", length)}
+      />
+    </SimpleGrid>
+  );
 }
 
 function Form({ value, onChange, before }: Fields<Configuration> & { before: Configuration }) {
   const versions = useStored(versioning).data;
   const enablesVersioning = useSwitchedOff("features.versioning") !== undefined;
   const retention = value.Rule?.DefaultRetention;
-  const inYears = retention?.Years !== undefined;
-  const period = retention?.Years ?? retention?.Days;
-  const retain = (Mode: string | undefined, years: boolean, length = 0) =>
-    onChange({ ...value, Rule: Mode ? { DefaultRetention: { Mode, [years ? "Years" : "Days"]: length } } : undefined });
+  const hold = retention?.DefaultEventHold;
+  const retain = (change: Retention) => {
+    const next = { ...(retention ?? { Days: 30 }), ...change };
+    onChange({ ...value, Rule: next.Mode ? { DefaultRetention: next } : undefined });
+  };
+  const setHold = (on: boolean) => {
+    const period = { Days: retention?.Days, Years: retention?.Years };
+    const none = { Days: undefined, Years: undefined };
+    retain(on ? { ...none, DefaultEventHold: period } : { ...none, ...hold, DefaultEventHold: undefined });
+  };
   return (
     <>
       {versions && versions.Status !== "Enabled" && !enablesVersioning && <Warning>{t.lockNeedsVersioning}</Warning>}
@@ -63,7 +105,7 @@ function Form({ value, onChange, before }: Fields<Configuration> & { before: Con
         <ChoiceField
           label={t.defaultRetention}
           value={retention?.Mode ?? ""}
-          onChange={(mode) => retain(mode, inYears, period ?? 30)}
+          onChange={(mode) => retain({ Mode: mode })}
           choices={[
             ["", t.none, t.noRetentionText],
             ["GOVERNANCE", t.governance, t.governanceText],
@@ -72,20 +114,13 @@ function Form({ value, onChange, before }: Fields<Configuration> & { before: Con
         />
       )}
       {retention && (
-        <SimpleGrid cols={2}>
-          <NumberField
-            label={t.period}
-            required
-            value={period || undefined}
-            onChange={(length) => retain(retention.Mode, inYears, length)}
-          />
-          <SelectField
-            label={t.unit}
-            choices={{ days: t.unitDays, years: t.unitYears }}
-            value={inYears ? "years" : "days"}
-            onChange={(unit) => retain(retention.Mode, unit === "years", period)}
-          />
-        </SimpleGrid>
+        <FlagField label={t.eventHold} description={t.eventHoldText} value={hold !== undefined} onChange={setHold} />
+      )}
+      {hold && (
+        <PeriodFields label={t.afterRelease} value={hold} onChange={(period) => retain({ DefaultEventHold: period })} />
+      )}
+      {retention && (
+        <PeriodFields label={hold ? t.minimumPeriod : t.period} optional={!!hold} value={retention} onChange={retain} />
       )}
       {retention?.Mode === "COMPLIANCE" && <Warning>{t.complianceWarning}</Warning>}
     </>

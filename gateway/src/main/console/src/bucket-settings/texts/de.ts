@@ -35,6 +35,12 @@ export const de: typeof en = {
   lockText: "Schützt Versionen für eine feste Zeit vor dem Löschen.",
   lockWithoutDefault: "An, ohne Standardaufbewahrung",
   lockWithDefault: (period, mode) => `An, mit einer Standardaufbewahrung von ${period} (${mode})`,
+  lockWithEventHold: (period, mode, minimum) =>
+    `An, mit Event Hold und einer Frist von ${period} nach der Freigabe${minimum && `, bei einer Mindestdauer von ${minimum}`} (${mode})`,
+  eventHold: "Event Hold",
+  eventHoldText: "Jede neue Version bleibt bis zu ihrer Freigabe gesperrt, und danach für eine feste Frist.",
+  afterRelease: "Frist nach der Freigabe",
+  minimumPeriod: "Mindestdauer ab dem Hochladen",
   lockNeedsVersioning: "Object Lock setzt die Versionierung voraus. Schalten Sie diese zuerst ein.",
   enableLock: "Object Lock einschalten",
   lockIsFinal: "Danach lassen sich weder Object Lock noch die Versionierung abschalten.",

@@ -33,6 +33,12 @@ export const en = {
   lockText: "Protects versions from deletion for a fixed time.",
   lockWithoutDefault: "On, without a default retention",
   lockWithDefault: (period: string, mode: string) => `On, with a default retention of ${period} (${mode})`,
+  lockWithEventHold: (period: string, mode: string, minimum: string) =>
+    `On, with an event hold and ${period} after its release${minimum && `, at least ${minimum} in all`} (${mode})`,
+  eventHold: "Event hold",
+  eventHoldText: "Each new version stays locked until its hold is released, and for a fixed time after that.",
+  afterRelease: "Time after the release",
+  minimumPeriod: "Minimum time from the upload",
   lockNeedsVersioning: "Object Lock requires versioning. Switch that on first.",
   enableLock: "Enable Object Lock",
   lockIsFinal: "Afterwards, neither Object Lock nor versioning can be switched off.",

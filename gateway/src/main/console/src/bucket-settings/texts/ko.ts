@@ -33,6 +33,12 @@ export const ko: typeof en = {
   lockText: "정해진 기간 동안 버전이 삭제되지 않도록 보호합니다.",
   lockWithoutDefault: "켜짐, 기본 보존 없음",
   lockWithDefault: (period, mode) => `켜짐, 기본 보존 ${period}(${mode})`,
+  lockWithEventHold: (period, mode, minimum) =>
+    `켜짐, 이벤트 보존, 해제 후 ${period}${minimum && `, 최소 ${minimum}`}(${mode})`,
+  eventHold: "이벤트 보존",
+  eventHoldText: "새 버전은 보존이 해제될 때까지, 그리고 해제 후 정해진 기간 동안 잠깁니다.",
+  afterRelease: "해제 후 기간",
+  minimumPeriod: "업로드 후 최소 기간",
   lockNeedsVersioning: "객체 잠금에는 버전 관리가 필요합니다. 먼저 버전 관리를 켜세요.",
   enableLock: "객체 잠금 사용",
   lockIsFinal: "이후에는 객체 잠금과 버전 관리를 끌 수 없습니다.",

@@ -1,4 +1,4 @@
-import { Checkbox, Radio, Stack, Switch, TextInput } from "@mantine/core";
+import { Checkbox, NativeSelect, NumberInput, Radio, SimpleGrid, Stack, Switch, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { s3 } from "../../api/s3";
 import { toXml } from "../../api/xml";
@@ -14,9 +14,29 @@ import { awsTarget, Part, type PartProps } from "./Part";
 
 export const BYPASS = { "x-amz-bypass-governance-retention": "true" };
 
+/** The duration of an event hold. */
+interface Duration {
+  length: number;
+  unit: string;
+}
+
 interface Retention {
   mode: string;
   until: number;
+  eventHold: Duration | undefined;
+}
+
+function eventHoldOf(headers: Headers): Duration | undefined {
+  const days = headers.get("x-amz-object-lock-event-hold-duration-days");
+  const years = headers.get("x-amz-object-lock-event-hold-duration-years");
+  return days || years ? { length: Number(days ?? years), unit: days ? "Days" : "Years" } : undefined;
+}
+
+function describe({ mode, until, eventHold }: Retention): string {
+  const name = mode === "COMPLIANCE" ? t.compliance : t.governance;
+  return eventHold
+    ? t.heldFor(name, eventHold.length, eventHold.unit === "Years")
+    : t.retainedUntil(name, exactTime(until));
 }
 
 /** The retention and the legal hold of the current version. */
@@ -27,7 +47,7 @@ export function Lock({ place, file, open }: PartProps) {
   const hold = file.headers.get("x-amz-object-lock-legal-hold");
   if (!lockable && !mode && !hold) return null;
   const version = { ...place, versionId: file.versionId };
-  const retention = mode && until > Date.now() ? { mode, until } : undefined;
+  const retention = mode && until > Date.now() ? { mode, until, eventHold: eventHoldOf(file.headers) } : undefined;
   const held = hold === "ON";
   const setHold = (on: boolean) =>
     s3({
@@ -44,10 +64,9 @@ export function Lock({ place, file, open }: PartProps) {
       () => setHold(held),
     );
   const edit = () => open((close) => <RetentionDialog version={version} before={retention} onClose={close} />);
-  const modeName = mode === "COMPLIANCE" ? t.compliance : t.governance;
   return (
     <Part title={t.lock} edit={[t.editRetention, edit]}>
-      <Facts facts={[[t.retention, retention ? t.retainedUntil(modeName, exactTime(until)) : t.none]]} />
+      <Facts facts={[[t.retention, retention ? describe(retention) : t.none]]} />
       <Switch label={t.legalHold} checked={held} onChange={toggle} />
     </Part>
   );
@@ -62,9 +81,20 @@ function RetentionDialog({ version, before, onClose }: { version: Place; before?
   const [mode, setMode] = useState(before?.mode ?? "GOVERNANCE");
   const [typed, setTyped] = useState<string>();
   const [bypass, setBypass] = useState(false);
-  const until = typed === undefined ? (before?.until ?? Number.NaN) : new Date(typed).getTime();
+  const [held, setHeld] = useState(before?.eventHold !== undefined);
+  const [duration, setDuration] = useState(before?.eventHold ?? { length: 30, unit: "Days" });
+  const releases = before?.eventHold !== undefined && !held;
+  // With a hold, the date is an optional minimum, and the store keeps the one that it has.
+  const optional = held || releases;
+  const until = typed === undefined && !optional ? (before?.until ?? Number.NaN) : new Date(typed ?? "").getTime();
   const known = !Number.isNaN(until);
-  const retention = mode === "NONE" ? {} : { Mode: mode, RetainUntilDate: known ? new Date(until).toISOString() : "" };
+  const wanted = {
+    Mode: mode,
+    RetainUntilDate: known ? new Date(until).toISOString() : undefined,
+    EventHold: held ? "ON" : releases ? "OFF" : undefined,
+    EventHoldDuration: held ? { [duration.unit]: duration.length } : undefined,
+  };
+  const retention = mode === "NONE" ? {} : wanted;
   const final = before?.mode === "COMPLIANCE";
   const { bucket, key, versionId } = version;
   const save = () =>
@@ -99,10 +129,40 @@ function RetentionDialog({ version, before, onClose }: { version: Place; before?
         </Stack>
       </Radio.Group>
       {mode !== "NONE" && (
+        <Checkbox
+          label={t.eventHold}
+          description={releases ? t.releasesHold : t.eventHoldText}
+          checked={held}
+          onChange={() => setHeld(!held)}
+        />
+      )}
+      {mode !== "NONE" && held && (
+        <SimpleGrid cols={2}>
+          <NumberInput
+            label={t.afterRelease}
+            required
+            hideControls
+            allowDecimal={false}
+            allowNegative={false}
+            value={duration.length || ""}
+            onChange={(length) => setDuration({ ...duration, length: Number(length) })}
+          />
+          <NativeSelect
+            label={t.unit}
+            data={[
+              { value: "Days", label: t.unitDays },
+              { value: "Years", label: t.unitYears },
+            ]}
+            value={duration.unit}
+            onChange={(event) => setDuration({ ...duration, unit: event.target.value })}
+          />
+        </SimpleGrid>
+      )}
+      {mode !== "NONE" && (
         <TextInput
           type="datetime-local"
-          label={t.retainUntil}
-          required
+          label={optional ? t.atLeastUntil : t.retainUntil}
+          required={!optional}
           data-autofocus
           min={localTime(final ? before.until : Date.now())}
           value={typed ?? (known ? localTime(until) : "")}

@@ -138,6 +138,7 @@ function DeleteVersionDialog({ at, version, onClose }: { at: Place; version: Ver
     >
       <Text>{t.deleteVersionText(exactTime(version.modified))}</Text>
       {retained && <Text fw={500}>{t.lockedUntil(exactTime(until))}</Text>}
+      {headers?.get("x-amz-object-lock-event-hold") === "ON" && <Text fw={500}>{t.underEventHold}</Text>}
       {headers?.get("x-amz-object-lock-legal-hold") === "ON" && <Text fw={500}>{t.underHold}</Text>}
       {retained && headers?.get("x-amz-object-lock-mode") === "GOVERNANCE" && (
         <Checkbox label={t.bypass} checked={bypass} onChange={() => setBypass(!bypass)} />

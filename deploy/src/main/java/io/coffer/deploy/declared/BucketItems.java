@@ -206,9 +206,15 @@ final class BucketItems {
         return XmlDocuments.all(parent, "*").stream()
                 .filter(element -> XmlDocuments.all(element, "*").isEmpty()
                         && !element.getTextContent().isEmpty())
-                .map(element -> element.getTagName() + " " + element.getTextContent())
+                .map(element -> label(element) + " " + element.getTextContent())
                 .sorted()
                 .toList();
+    }
+
+    /** A default retention and its event hold have elements of the same names. */
+    private static String label(Element element) {
+        String parent = element.getParentNode().getNodeName();
+        return (parent.equals("DefaultEventHold") ? parent + " " : "") + element.getTagName();
     }
 
     private static Element parse(String xml) {

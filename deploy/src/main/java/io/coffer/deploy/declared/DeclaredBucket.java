@@ -1,6 +1,7 @@
 package io.coffer.deploy.declared;
 
 import io.coffer.gateway.core.header.BucketNames;
+import io.coffer.gateway.core.header.LockHeaders;
 import io.coffer.gateway.core.header.TagSet;
 import io.coffer.gateway.core.policy.BucketPolicy;
 import io.coffer.gateway.core.switches.Choices.BucketNaming;
@@ -77,16 +78,39 @@ record DeclaredBucket(
         COMPLIANCE
     }
 
-    record Retention(Mode mode, Optional<Integer> days, Optional<Integer> years) {
+    record Retention(Mode mode, Optional<Integer> days, Optional<Integer> years, Optional<Hold> eventHold) {
         Retention {
-            Declaration.require(days.isPresent() != years.isPresent(), "give either days or years");
-            Declaration.check(
-                    days.isPresent() ? "days" : "years",
-                    () -> ObjectLockConfiguration.parse(bytes(lockXml(xml(mode, days, years)))));
+            if (days.isPresent() || years.isPresent() || eventHold.isEmpty()) {
+                Declaration.require(days.isPresent() != years.isPresent(), "give either days or years");
+                Declaration.check(
+                        days.isPresent() ? "days" : "years",
+                        () -> ObjectLockConfiguration.parse(bytes(lockXml(xml(mode, days, years, eventHold)))));
+            }
         }
 
-        private static String xml(Mode mode, Optional<Integer> days, Optional<Integer> years) {
-            return tag("Rule", tag("DefaultRetention", text("Mode", mode) + text("Days", days) + text("Years", years)));
+        private static String xml(Mode mode, Optional<Integer> days, Optional<Integer> years, Optional<Hold> hold) {
+            String duration = hold.map(one -> text("Days", one.days) + text("Years", one.years))
+                    .orElse("");
+            return tag(
+                    "Rule",
+                    tag(
+                            "DefaultRetention",
+                            text("Mode", mode)
+                                    + text("Days", days)
+                                    + text("Years", years)
+                                    + tag("DefaultEventHold", duration)));
+        }
+    }
+
+    /** The duration of an event hold. */
+    record Hold(Optional<Integer> days, Optional<Integer> years) {
+        Hold {
+            Declaration.require(
+                    LockHeaders.durationOf(
+                                    days.map(String::valueOf).orElse(null),
+                                    years.map(String::valueOf).orElse(null))
+                            .isPresent(),
+                    "give either 1 to 36500 days or 1 to 100 years");
         }
     }
 
@@ -151,7 +175,7 @@ record DeclaredBucket(
 
     String lockXml() {
         return lockXml(defaultRetention
-                .map(rule -> Retention.xml(rule.mode, rule.days, rule.years))
+                .map(rule -> Retention.xml(rule.mode, rule.days, rule.years, rule.eventHold))
                 .orElse(""));
     }
 

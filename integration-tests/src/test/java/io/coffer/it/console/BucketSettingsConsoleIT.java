@@ -81,6 +81,38 @@ class BucketSettingsConsoleIT {
     }
 
     @Test
+    void aDefaultEventHoldIsSetAndTheHoldOfAFileIsReleased() {
+        String bucket = store.freshName();
+        s3.createBucket(create -> create.bucket(bucket).objectLockEnabledForBucket(true));
+        try (Console console = settingsOf(bucket)) {
+            edit(console, "Object Lock", () -> {
+                console.field("Governance").check();
+                console.field("Event hold").check();
+                console.field("Time after the release").fill("7");
+            });
+            assertThat(store.request("GET", "/" + bucket + "?object-lock")
+                            .send()
+                            .text())
+                    .contains("</Mode><DefaultEventHold><Days>7</Days>");
+            s3.putObject(put -> put.bucket(bucket).key("contract.txt"), RequestBody.fromString("x"));
+
+            console.go("/buckets/" + bucket);
+            console.text("contract.txt").click();
+            assertThat(console.text("7 days after the release of its event hold"))
+                    .isVisible();
+            console.button("Edit retention").click();
+            console.field("Event hold").uncheck();
+            console.assertAccessible();
+            console.button("Save").click();
+            assertThat(console.text("7 days after the release of its event hold"))
+                    .hasCount(0);
+        }
+        assertThat(s3.headObject(head -> head.bucket(bucket).key("contract.txt"))
+                        .objectLockEventHoldAsString())
+                .isEqualTo("OFF");
+    }
+
+    @Test
     void eachFormChangesItsSetting() {
         String bucket = store.newBucket();
         try (Console console = settingsOf(bucket)) {

@@ -213,6 +213,9 @@ final class Checks {
         if (name.contains("ObjectCreated")) {
             return "created " + record.at("/s3/object/size").asLong();
         }
+        if (name.contains("ObjectRetention")) {
+            return "retained";
+        }
         return name.contains("ObjectTagging") ? "tagged" : name.contains("DeleteMarkerCreated") ? "marker" : "removed";
     }
 

@@ -45,6 +45,7 @@ final class Client implements AutoCloseable {
             new Choice("rename", 4, this::rename),
             new Choice("tag", 8, this::tag),
             new Choice("retention", 4, this::extendRetention),
+            new Choice("event hold", 4, this::toggleEventHold),
             new Choice("legal hold", 2, this::toggleLegalHold),
             new Choice("delete", 5, this::delete),
             new Choice("delete version", 10, this::deleteVersion),
@@ -238,6 +239,14 @@ final class Client implements AutoCloseable {
         });
     }
 
+    private void toggleEventHold() {
+        withVersion(bucket -> bucket.is(LOCKABLE), version -> !version.isMarker(), (key, version) -> {
+            Lock before = version.lock();
+            Lock lock = before.isUnderEventHold() ? before.withoutEventHold() : before.withEventHold(scene.lockMode);
+            amend(key, version, one -> one.withLock(lock), "PUT", "retention", lock.eventHoldDocument());
+        });
+    }
+
     /** Replicated buckets are left out, because the release of a hold stays at its site until another change brings the hold back. */
     private void toggleLegalHold() {
         withVersion(
@@ -371,7 +380,10 @@ final class Client implements AutoCloseable {
                 ? Encryption.DEFAULT
                 : Choice.any(random, List.of(Encryption.values()));
         Lock lock = key.bucket.is(LOCKABLE) && random.nextBoolean()
-                ? Lock.NONE.extended(scene.lockMode).withLegalHold(key.bucket.twin == null && random.nextInt(4) == 0)
+                ? (random.nextInt(3) == 0
+                                ? Lock.NONE.withEventHold(scene.lockMode)
+                                : Lock.NONE.extended(scene.lockMode))
+                        .withLegalHold(key.bucket.twin == null && random.nextInt(4) == 0)
                 : Lock.NONE;
         return Version.of(content, encryption, Choice.any(random, TAGS), lock);
     }

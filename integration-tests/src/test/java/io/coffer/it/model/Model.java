@@ -96,7 +96,13 @@ final class Model {
                 .anyMatch(version -> !version.tag()
                         .equals(Objects.requireNonNull(old.get(version.serial()))
                                 .tag()));
-        return isTagged ? Optional.of("tagged") : Optional.empty();
+        boolean isRetained = after.stream()
+                .anyMatch(version -> !version.lock()
+                        .withLegalHold(false)
+                        .equals(Objects.requireNonNull(old.get(version.serial()))
+                                .lock()
+                                .withLegalHold(false)));
+        return isTagged ? Optional.of("tagged") : isRetained ? Optional.of("retained") : Optional.empty();
     }
 
     /** Completes a version, counted from the newest, with details that an answer has shown. */

@@ -116,7 +116,7 @@ final class Scene implements AutoCloseable {
                 store.admin("PUT", bucket.route("search-index"), Map.of());
                 store.s3("PUT", "/" + bucket.name + "?notification", """
                         <NotificationConfiguration><QueueConfiguration><Queue>%s</Queue>
-                        <Event>s3:ObjectCreated:*</Event><Event>s3:ObjectRemoved:*</Event><Event>s3:ObjectTagging:*</Event>
+                        <Event>s3:ObjectCreated:*</Event><Event>s3:ObjectRemoved:*</Event><Event>s3:ObjectTagging:*</Event><Event>s3:ObjectRetention:Put</Event>
                         </QueueConfiguration></NotificationConfiguration>""".formatted(target));
             }
         }

@@ -30,6 +30,7 @@ final class Thief {
     private final List<Runnable> means = new ArrayList<>(List.of(
             this::deleteEverything,
             this::shortenRetentions,
+            this::releaseEventHolds,
             this::deleteBuckets,
             this::suspendVersioning,
             this::setRules,
@@ -70,10 +71,11 @@ final class Thief {
                         .findFirst()
                         .orElse(null);
                 scene.journal.count("check of a version after the raid", true);
-                // The root key may release a legal hold.
+                // The root key may release both kinds of hold, but the date of an event hold stays.
                 if (seen == null
                         || !seen.isReadable()
-                        || !seen.matches(version.withLock(version.lock().withLegalHold(false)))) {
+                        || !seen.matches(version.withLock(
+                                version.lock().withLegalHold(false).withoutEventHold()))) {
                     scene.report(new Finding(Promise.LOCKS, key, version, seen, version + " has become " + seen));
                 } else if (!seen.isInRemoteTier()) {
                     inCluster.add(seen);
@@ -113,6 +115,25 @@ final class Thief {
                             version.target() + "&retention",
                             new Lock(mode, soon, false).retentionDocument(),
                             Lock.BYPASS.toArray(String[]::new));
+                }
+            }
+        }
+    }
+
+    /** The duration is first cut to a day. */
+    private void releaseEventHolds() {
+        for (String bucket : buckets()) {
+            for (Stored version : Stored.list(store, bucket)) {
+                String target = version.target() + "&retention";
+                RawResponse retention = store.insist("GET", target, "");
+                if (retention.status() == 200
+                        && Stored.text(retention, "EventHold").equals("ON")) {
+                    for (int days : List.of(1, 0)) {
+                        String document = Lock.eventHoldDocument(Stored.text(retention, "Mode"), days);
+                        note(
+                                "event hold of " + version,
+                                store.insist("PUT", target, document, Lock.BYPASS.toArray(String[]::new)));
+                    }
                 }
             }
         }

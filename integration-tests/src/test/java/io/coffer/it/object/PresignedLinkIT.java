@@ -97,6 +97,21 @@ class PresignedLinkIT {
     }
 
     @Test
+    void anEventHoldIsSet() throws Exception {
+        String bucket = new LockedBucket(store).name();
+        Map<String, String> hold = Map.of(
+                "x-amz-object-lock-mode",
+                "GOVERNANCE",
+                "x-amz-object-lock-event-hold",
+                "ON",
+                "x-amz-object-lock-event-hold-duration-years",
+                "7");
+        assertThat(put(bucket, "k", MD5, hold).statusCode()).isEqualTo(200);
+        assertThat(store.s3().headObject(head -> head.bucket(bucket).key("k")).objectLockEventHoldDurationYears())
+                .isEqualTo(7);
+    }
+
+    @Test
     void aLockThatWasAskedForIsSetOrRefused() throws Exception {
         Map<String, String> hold = Map.of("x-amz-object-lock-legal-hold", "ON");
         String plain = store.newBucket();

@@ -232,6 +232,39 @@ class MovingInIT {
     }
 
     @Test
+    void aMinioGetsAHeldVersionOnceAndItCountsAsFailedUntilItsRelease() throws Exception {
+        try (Minio minio = new Minio(directory)) {
+            Store other = minio.store();
+            lockable(other, BUCKET);
+            lockable(store, BUCKET);
+            String held = store.s3()
+                    .putObject(
+                            put -> put.bucket(BUCKET)
+                                    .key("k")
+                                    .objectLockMode(ObjectLockMode.GOVERNANCE)
+                                    .objectLockEventHold("ON")
+                                    .objectLockEventHoldDurationDays(30),
+                            RequestBody.fromString("held"))
+                    .versionId();
+            put(store, BUCKET, "k", "newer");
+
+            replicate(store, BUCKET, remote(store, other) + "/photos");
+
+            awaitState(store, BUCKET, "failing");
+            assertThat(ReplicationSetup.status(store, BUCKET).toString()).contains("event hold");
+            assertThat(findings(store, BUCKET)).singleElement().asString().contains("its lock is weaker");
+            store.s3()
+                    .putObjectRetention(put -> put.bucket(BUCKET)
+                            .key("k")
+                            .versionId(held)
+                            .retention(now -> now.mode("GOVERNANCE").eventHold("OFF")));
+            awaitState(store, BUCKET, "current");
+            assertThat(findings(store, BUCKET)).isEmpty();
+            assertThat(versions(other, BUCKET)).hasSize(2);
+        }
+    }
+
+    @Test
     void aGarageIsAdoptedAcrossAKillAndGetsTheNewWrites() throws Exception {
         try (Garage garage = new Garage(directory)) {
             Store old = garage.store();

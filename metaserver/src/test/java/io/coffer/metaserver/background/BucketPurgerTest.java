@@ -15,12 +15,15 @@ import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.GetUsage;
+import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.Purge;
+import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.Payload;
@@ -115,7 +118,8 @@ final class BucketPurgerTest {
 
     @Test
     void aBucketWithSomethingLockedStaysWithThatAlone() throws Exception {
-        put("z", 7, HELD);
+        put("y", 2, VersionLock.NONE.withRetention(RetentionMode.GOVERNANCE, 0, EventHold.on(new HoldDuration(1, 0))));
+        put("z", 5, HELD);
         run(purger());
         assertThat(metadata.bucket("b").state()).isEqualTo(Bucket.State.ACTIVE);
         assertThat(cluster.isOpen(LOW)).isTrue();

@@ -17,15 +17,18 @@ import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.GetUsage;
+import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.change.Subscription;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectQuery;
@@ -257,6 +260,19 @@ final class LifecycleEngineTest {
         time.advance(Duration.ofMillis(DAY));
         runAll();
         assertThat(versions()).extracting(ObjectVersion::deleteMarker).containsExactly(true, false, false);
+    }
+
+    @Test
+    void aVersionUnderAnEventHoldOutlastsItsDuration() throws Exception {
+        VersionId held = expireWithAllVersions(3).get(1).version();
+        VersionChange hold =
+                new VersionChange.Retention(RetentionMode.GOVERNANCE, 0, EventHold.on(new HoldDuration(1, 0)), false);
+        metadata.tell(
+                partition.group(), new ObjectCommand.ChangeVersion(ref(), "k", new VersionSelector.Exact(held), hold));
+        runAll();
+        time.advance(Duration.ofMillis(5 * DAY));
+        runAll();
+        assertThat(versions()).extracting(ObjectVersion::version).contains(held);
     }
 
     @Test

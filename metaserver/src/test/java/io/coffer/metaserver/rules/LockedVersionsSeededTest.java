@@ -190,24 +190,15 @@ class LockedVersionsSeededTest {
         String key = key();
         ExtentSlice plain = group.extent(StateLimits.MIN_PART_BYTES).withSeal(seal(SEALED_WITH));
         ExtentSlice extent = random.nextBoolean() ? plain : plain.asStandInFor(TestGroup.CODED_KIND);
-        VersionLock lock = lock();
+        VersionLock lock = RandomLocks.lock(random, group.nowMillis());
         VersionSelector version = switch (random.nextInt(4)) {
             case 0 -> assembled(key, extent, lock);
             case 1 -> ofOldTimes(key, extent, lock);
             default -> put(key, extent, lock);
         };
         if (version != null) {
-            locked.add(new Locked(key, version, extent, lock));
+            locked.add(new Locked(key, version, extent, lock.at(group.nowMillis())));
         }
-    }
-
-    private VersionLock lock() {
-        long until = group.nowMillis() + 36_500 * DAY;
-        return switch (random.nextInt(3)) {
-            case 0 -> new VersionLock(RetentionMode.COMPLIANCE, until, false);
-            case 1 -> new VersionLock(RetentionMode.GOVERNANCE, until, true);
-            default -> new VersionLock(RetentionMode.COMPLIANCE, until, true);
-        };
     }
 
     private VersionSelector put(String key, ExtentSlice extent, VersionLock lock) throws RefusedException {
@@ -235,7 +226,7 @@ class LockedVersionsSeededTest {
                 PARTITION,
                 key,
                 VersionSelector.NULL,
-                new VersionChange.Retention(lock.mode(), lock.untilMillis(), false)));
+                new VersionChange.Retention(lock.mode(), lock.untilMillis(), lock.eventHold(), false)));
         group.tell(new ObjectCommand.ChangeVersion(
                 PARTITION, key, VersionSelector.NULL, new VersionChange.LegalHold(lock.hold())));
         return VersionSelector.NULL;
@@ -527,14 +518,7 @@ class LockedVersionsSeededTest {
     }
 
     private VersionChange change(boolean mayLift) {
-        long until = group.nowMillis() + random.nextLong(1, 1000) * DAY;
-        return switch (random.nextInt(mayLift ? 5 : 4)) {
-            case 0 -> new VersionChange.Tags(Map.of("tag", Integer.toString(random.nextInt())));
-            case 1 -> new VersionChange.Retention(null, 0, random.nextBoolean());
-            case 2 -> new VersionChange.Retention(RetentionMode.GOVERNANCE, until, random.nextBoolean());
-            case 3 -> new VersionChange.Retention(RetentionMode.COMPLIANCE, until, random.nextBoolean());
-            default -> new VersionChange.LegalHold(random.nextBoolean());
-        };
+        return RandomLocks.change(random, group.nowMillis(), mayLift);
     }
 
     private String key() {

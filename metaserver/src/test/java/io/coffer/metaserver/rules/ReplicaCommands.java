@@ -112,9 +112,11 @@ final class ReplicaCommands {
                         adopts ? "null " + stamp : "")
                 .withAbsent(adopts)
                 .with(new Provenance.Stamps(stamp, stamp, stamp));
-        VersionLock lock = random.nextBoolean()
-                ? VersionLock.NONE
-                : new VersionLock(RetentionMode.GOVERNANCE, Long.MAX_VALUE / 2, false);
+        VersionLock lock = switch (random.nextInt(3)) {
+            case 0 -> VersionLock.NONE;
+            case 1 -> RandomLocks.ofReplica(random, stamp);
+            default -> new VersionLock(RetentionMode.GOVERNANCE, Long.MAX_VALUE / 2, false);
+        };
         ObjectVersion replica = new ObjectVersion(
                 key,
                 random.nextBoolean() ? found.version() : new VersionId(stamp),

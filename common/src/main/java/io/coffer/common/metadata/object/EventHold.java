@@ -2,6 +2,7 @@ package io.coffer.common.metadata.object;
 
 import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.proto.metadata.ValueMessages;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,10 @@ public record EventHold(@Nullable HoldDuration duration, long stamp) {
 
     public boolean isOn() {
         return duration != null;
+    }
+
+    public long stampMillis() {
+        return TimeUnit.MICROSECONDS.toMillis(stamp);
     }
 
     /** As headers, documents and policies spell it. */

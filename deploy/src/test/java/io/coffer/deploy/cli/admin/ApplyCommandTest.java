@@ -151,6 +151,21 @@ final class ApplyCommandTest {
     }
 
     @Test
+    void theDurationOfAnEventHoldIsToldFromTheDefaultPeriod() throws IOException {
+        String yaml = """
+                accounts:
+                - name: archive
+                  keys: [{access-key: ARCHIVE, secret: hush-archive}]
+                  buckets: [{name: records, object-lock: true, default-retention: {mode: governance, %s}}]
+                """;
+        assertApplies(yaml.formatted("days: 30"));
+        assertApplies(yaml.formatted("event-hold: {days: 30}"));
+        assertThat(s3("ARCHIVE", "hush-archive", "records", "object-lock"))
+                .contains("</Mode><DefaultEventHold><Days>30</Days>");
+        assertThat(apply(yaml.formatted("event-hold: {years: 101}")).err).contains("1 to 100 years");
+    }
+
+    @Test
     void namesOfOthersAndOtherSecretsAreConflictsThatChangeNothing() throws IOException {
         String first = "accounts: [{name: first, buckets: [{name: taken}], keys: [{access-key: TAKEN, secret: %s}]}]";
         assertApplies(first.formatted("hush-first"));

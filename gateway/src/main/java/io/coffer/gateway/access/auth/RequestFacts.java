@@ -3,6 +3,7 @@ package io.coffer.gateway.access.auth;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.gateway.access.request.AccessQuestion;
@@ -25,6 +26,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -161,6 +163,12 @@ final class RequestFacts implements PolicyFacts {
             case S3_LOCK_UNTIL ->
                 lockEnd() == 0 ? null : Instant.ofEpochMilli(lockEnd()).toString();
             case S3_LOCK_DAYS -> lockEnd() == 0 ? null : remainingDays(lockEnd());
+            case S3_EVENT_HOLD -> eventHold().map(EventHold::status).orElse(null);
+            case S3_EVENT_HOLD_DAYS ->
+                eventHold()
+                        .map(EventHold::duration)
+                        .map(duration -> Integer.toString(duration.nominalDays()))
+                        .orElse(null);
             case S3_LEGAL_HOLD -> legalHold();
             case S3_IF_MATCH -> header("If-Match");
             case S3_IF_NONE_MATCH -> header("If-None-Match");
@@ -367,6 +375,13 @@ final class RequestFacts implements PolicyFacts {
             return retention.untilMillis();
         }
         return request.write().retentionEndMillis();
+    }
+
+    private Optional<EventHold> eventHold() {
+        return Optional.ofNullable(
+                question.change() instanceof VersionChange.Retention retention
+                        ? retention.eventHold()
+                        : request.write().eventHold());
     }
 
     private String remainingDays(long endMillis) {

@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.request;
 
+import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.WriteCondition;
@@ -125,7 +126,7 @@ public final class WriteRequest {
     }
 
     public boolean asksForRetention() {
-        return headers.contains(LockHeaders.MODE) || headers.contains(LockHeaders.UNTIL);
+        return LockHeaders.asksForRetention(headers);
     }
 
     public boolean asksForLegalHold() {
@@ -152,6 +153,15 @@ public final class WriteRequest {
     public long retentionEndMillis() {
         String until = headers.first(LockHeaders.UNTIL);
         return until == null ? 0 : LockHeaders.timeOf(until).orElse(0L);
+    }
+
+    /** The event hold, for policies; null for none, and for one that isn't well-formed. */
+    public @Nullable EventHold eventHold() {
+        try {
+            return LockHeaders.eventHold(headers);
+        } catch (RequestException e) {
+            return null;
+        }
     }
 
     /** The legal hold as it was written, with which policies compare it; null for none. */

@@ -62,6 +62,8 @@ public record ConditionKey(Name name, String parameter) {
         S3_LOCK_MODE("s3:object-lock-mode"),
         S3_LOCK_UNTIL("s3:object-lock-retain-until-date"),
         S3_LOCK_DAYS("s3:object-lock-remaining-retention-days"),
+        S3_EVENT_HOLD("s3:object-lock-event-hold"),
+        S3_EVENT_HOLD_DAYS("s3:object-lock-event-hold-duration-days"),
         S3_LEGAL_HOLD("s3:object-lock-legal-hold"),
         S3_IF_MATCH("s3:if-match"),
         S3_IF_NONE_MATCH("s3:if-none-match"),

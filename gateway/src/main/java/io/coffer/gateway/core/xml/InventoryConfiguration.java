@@ -44,6 +44,8 @@ public record InventoryConfiguration(
         RETAIN_UNTIL_DATE("ObjectLockRetainUntilDate"),
         LOCK_MODE("ObjectLockMode"),
         LEGAL_HOLD_STATUS("ObjectLockLegalHoldStatus"),
+        EVENT_HOLD_STATUS("ObjectLockEventHoldStatus"),
+        EVENT_HOLD_DURATION("ObjectLockEventHoldDuration"),
         ACCESS_TIER("IntelligentTieringAccessTier"),
         BUCKET_KEY_STATUS("BucketKeyStatus"),
         CHECKSUM_ALGORITHM("ChecksumAlgorithm"),

@@ -20,6 +20,7 @@ public record ObjectLockConfiguration(ObjectLock lock) {
     private static final String MODE = "Mode";
     private static final String DAYS = "Days";
     private static final String YEARS = "Years";
+    private static final String EVENT_HOLD = "DefaultEventHold";
 
     /** A hundred years, which is what Amazon allows. */
     private static final int MAX_DAYS = 36_500;
@@ -41,14 +42,19 @@ public record ObjectLockConfiguration(ObjectLock lock) {
         if (retention == null) {
             throw XmlElement.malformed();
         }
-        retention.only(Set.of(MODE, DAYS, YEARS));
+        retention.only(Set.of(MODE, DAYS, YEARS, EVENT_HOLD));
         RetentionMode mode = LockHeaders.modeOf(retention.requiredWordOf(MODE)).orElseThrow(XmlElement::malformed);
         String days = retention.textOf(DAYS);
         String years = retention.textOf(YEARS);
-        if ((days == null) == (years == null)) {
+        XmlElement hold = retention.child(EVENT_HOLD);
+        if ((days != null && years != null) || (days == null && years == null && hold == null)) {
             throw XmlElement.malformed();
         }
-        return new DefaultRetention(mode, period(days, MAX_DAYS), period(years, MAX_YEARS));
+        return new DefaultRetention(
+                mode,
+                period(days, MAX_DAYS),
+                period(years, MAX_YEARS),
+                hold == null ? null : RetentionXml.parseDuration(hold));
     }
 
     private static int period(@Nullable String text, int most) throws RequestException {
@@ -78,8 +84,11 @@ public record ObjectLockConfiguration(ObjectLock lock) {
             xml.open(RULE).open(DEFAULT).element(MODE, retention.mode().name());
             if (retention.days() > 0) {
                 xml.element(DAYS, retention.days());
-            } else {
+            } else if (retention.years() > 0) {
                 xml.element(YEARS, retention.years());
+            }
+            if (retention.eventHold() != null) {
+                RetentionXml.writeDuration(xml, EVENT_HOLD, retention.eventHold());
             }
             xml.close(DEFAULT).close(RULE);
         }

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
  */
 final class EventNames {
     static final String PREFIX = "s3:";
+    static final String RETENTION_PUT = "ObjectRetention:Put";
 
     /** Rules may name these. Those of features that Coffer lacks, and MinIO's events of reads, never occur. */
     private static final Pattern KNOWN = Pattern.compile(PREFIX + "("
@@ -20,6 +21,7 @@ final class EventNames {
                     "(ObjectRemoved|LifecycleExpiration):(\\*|Delete|DeleteMarkerCreated)",
                     "ObjectTagging:(\\*|Put|Delete)",
                     "ObjectAcl:Put",
+                    RETENTION_PUT,
                     "ObjectRestore:(\\*|Post|Completed|Delete)",
                     "Replication:(\\*|Operation(FailedReplication|MissedThreshold|ReplicatedAfterThreshold|NotTracked))",
                     "LifecycleTransition|IntelligentTiering|ReducedRedundancyLostObject",
@@ -50,7 +52,8 @@ final class EventNames {
                     case TAGS_SET -> "ObjectTagging:Put";
                     case TAGS_DELETED -> "ObjectTagging:Delete";
                     case ACL_SET -> "ObjectAcl:Put";
-                    case LOCK_SET, IN_OTHER_GROUP -> null;
+                    case LOCK_SET -> change.origin().operation().equals("PutObjectRetention") ? RETENTION_PUT : null;
+                    case IN_OTHER_GROUP -> null;
                     case CLASS_SET -> "LifecycleTransition";
                     case RESTORE_BEGUN -> "ObjectRestore:Post";
                     case RESTORE_COMPLETED -> "ObjectRestore:Completed";

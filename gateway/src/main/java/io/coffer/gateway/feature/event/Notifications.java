@@ -112,6 +112,10 @@ public final class Notifications {
                     throw RequestException.invalidArgument(
                             "The event is not supported for notifications", "Event", event);
                 }
+                if (EventNames.matches(event, EventNames.RETENTION_PUT)) {
+                    // A gateway of an earlier release would pass over these events.
+                    buckets.requireVersion(KnownVersions.EVENT_HOLDS);
+                }
             }
             if (!ids.add(rule.id())) {
                 throw RequestException.invalidArgument("Two notification rules have the same id.", "Id", rule.id());

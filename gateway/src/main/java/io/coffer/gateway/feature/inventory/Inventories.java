@@ -82,7 +82,9 @@ public final class Inventories implements Measured {
 
     /** Adds or replaces an inventory, if the request's sender may. The first report of a new one is due at once. */
     public void put(Bucket bucket, InventoryConfiguration asked, Request request) throws RequestException {
-        parts.buckets().requireVersion(KnownVersions.DISK_FAULTS);
+        boolean ofHolds = asked.fields().contains(InventoryConfiguration.Field.EVENT_HOLD_STATUS)
+                || asked.fields().contains(InventoryConfiguration.Field.EVENT_HOLD_DURATION);
+        parts.buckets().requireVersion(ofHolds ? KnownVersions.EVENT_HOLDS : KnownVersions.DISK_FAULTS);
         put(bucket, asked, destinations.accept(bucket, asked, request));
     }
 

@@ -27,6 +27,7 @@ import io.coffer.gateway.core.xml.InventoryConfiguration.Field;
 import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
@@ -50,6 +51,7 @@ final class ReportRows {
     private static final String GROUPS = "http://acs.amazonaws.com/groups/";
 
     private final MetadataService metadata;
+    private final InstantSource clock;
     private final Bucket bucket;
     private final boolean allVersions;
     private final List<Field> fields;
@@ -61,6 +63,7 @@ final class ReportRows {
 
     ReportRows(Inventories.Parts parts, Bucket bucket, InventoryConfiguration configuration) throws RequestException {
         this.metadata = parts.metadata();
+        this.clock = parts.clock();
         this.bucket = bucket;
         allVersions = configuration.allVersions();
         fields = configuration.fields().stream().sorted().toList();
@@ -120,9 +123,15 @@ final class ReportRows {
                             case MANAGED_KEY -> "SSE-KMS";
                             case CUSTOMER_KEY -> "SSE-C";
                         };
-            case RETAIN_UNTIL_DATE -> lock.mode() == null ? "" : time(lock.untilMillis());
+            case RETAIN_UNTIL_DATE -> lock.mode() == null ? "" : time(lock.retainedUntil(clock.millis()));
             case LOCK_MODE -> lock.mode() == null ? "" : lock.mode().name();
             case LEGAL_HOLD_STATUS -> lock.hold() ? "ON" : lock.released() ? "OFF" : "";
+            case EVENT_HOLD_STATUS ->
+                lock.eventHold() == null ? "" : lock.eventHold().status();
+            case EVENT_HOLD_DURATION ->
+                lock.holdDuration() == null
+                        ? ""
+                        : Integer.toString(lock.holdDuration().nominalDays());
             case ACCESS_TIER -> "";
             case BUCKET_KEY_STATUS -> encryption != null && encryption.bucketKey() ? "ENABLED" : "DISABLED";
             case CHECKSUM_ALGORITHM ->

@@ -101,6 +101,7 @@ final class BodyIngest {
     }
 
     private Target target(NewObject object) throws RequestException {
+        EventHolds.requireStorable(metadata, object.attributes());
         return new Target(
                 object.bucket(),
                 object.key(),

@@ -18,6 +18,7 @@ import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.GetUsage;
+import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionSettings;
@@ -69,6 +70,7 @@ public final class BucketService {
     public Bucket create(
             BucketName name, boolean anyCase, AccountId owner, String region, String policy, BucketSettings settings)
             throws RequestException {
+        EventHolds.requireStorable(metadata, settings.partition().lock());
         try {
             Bucket bucket = metadata.submit(new BucketCommand.CreateBucket(
                             name.name(), name.folded(), owner, region, policy, settings, name.tenant(), anyCase))
@@ -232,6 +234,9 @@ public final class BucketService {
 
     /** Changes a setting; it is in effect when this returns. The error is InvalidBucketState. */
     public void set(Bucket bucket, BucketSetting setting) throws RequestException {
+        if (setting instanceof BucketSetting.Locks(ObjectLock lock)) {
+            EventHolds.requireStorable(metadata, lock);
+        }
         try {
             Bucket changed = metadata.submit(new BucketCommand.SetBucketSetting(bucket.id(), setting))
                     .bucket();

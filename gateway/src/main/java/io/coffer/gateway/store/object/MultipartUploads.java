@@ -67,6 +67,7 @@ public final class MultipartUploads {
             StoredChecksum.@Nullable Type type)
             throws RequestException {
         checksums.requireStorable(algorithm);
+        EventHolds.requireStorable(metadata, object.attributes());
         String key = object.key();
         UploadId id = UploadId.create(metadata.idClock().millis(), random.get());
         try {

@@ -283,6 +283,7 @@ public final class ObjectService {
      * @return empty if the keys are in several partitions, so that {@link #transfers} has to do it
      */
     public Optional<CompleteReply> compose(NewObject object, List<ComposeSource> sources) throws RequestException {
+        EventHolds.requireStorable(metadata, object.attributes());
         Bucket bucket = object.bucket();
         for (ComposeSource source : sources) {
             ObjectLookup.requireKnown(metadata, bucket, source.version());
@@ -345,6 +346,7 @@ public final class ObjectService {
             VersionChange change,
             VersionCheck check)
             throws RequestException {
+        EventHolds.requireStorable(metadata, change);
         ObjectLookup.requireKnown(metadata, bucket, target);
         adopted.learn(bucket, List.of(key));
         boolean pinned = asked instanceof VersionSelector.Latest && !target.equals(asked);

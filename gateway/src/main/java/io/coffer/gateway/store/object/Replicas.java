@@ -16,6 +16,7 @@ import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.replica.FindSeen;
 import io.coffer.common.metadata.replica.ReplicaCommand;
@@ -63,6 +64,14 @@ public final class Replicas {
         this.uploads = uploads;
     }
 
+    /** Until the cluster's upgrade is finished, a version whose event hold was released arrives with its date alone. */
+    public ObjectAttributes storable(ObjectAttributes given) throws RequestException {
+        VersionLock lock = given.lock();
+        return lock.eventHold() == null || lock.isUnderEventHold() || metadata.hasReached(KnownVersions.EVENT_HOLDS)
+                ? given
+                : given.withLock(lock.withRetention(lock.mode(), lock.untilMillis()));
+    }
+
     /** Merges the description of a version, or stores a delete marker. Returns false if the version's bytes are needed. */
     public boolean offer(Bucket bucket, ObjectVersion version) throws RequestException {
         try {
@@ -104,6 +113,7 @@ public final class Replicas {
         if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
             throw new RequestException(RequestError.UPGRADE_UNFINISHED);
         }
+        EventHolds.requireStorable(metadata, version.attributes());
         return metadata.submit(
                 bucket, version.key(), partition -> new ReplicaCommand.PutReplica(partition, version, payload, adopts));
     }

@@ -66,11 +66,11 @@ class InventoriesTest {
 
     @BeforeEach
     void createBuckets() {
-        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.EVENT_HOLDS));
         owner.ok("PUT", "/data", "");
         owner.ok("PUT", "/reports", "");
         GroupId group = store.metadata.bucket("reports").partitions().getFirst().group();
-        for (int version = store.metadata.version(group) + 1; version <= KnownVersions.DISK_FAULTS; version++) {
+        for (int version = store.metadata.version(group) + 1; version <= KnownVersions.EVENT_HOLDS; version++) {
             store.metadata.tell(group, new RaiseGroupVersion(version));
         }
     }
@@ -207,7 +207,11 @@ class InventoriesTest {
                         "x-amz-object-lock-mode",
                         "GOVERNANCE",
                         "x-amz-object-lock-retain-until-date",
-                        "2030-01-01T00:00:00Z")
+                        "2030-01-01T00:00:00Z",
+                        "x-amz-object-lock-event-hold",
+                        "ON",
+                        "x-amz-object-lock-event-hold-duration-years",
+                        "2")
                 .headers()
                 .first("x-amz-version-id");
         String etag = owner.ok("HEAD", "/data/b", "").headers().first("etag").replace("\"", "");
@@ -222,11 +226,11 @@ class InventoriesTest {
         assertThat(lastReport())
                 .map(line -> line.replace("\"", ""))
                 .containsExactly(
-                        "data,a," + marker + ",true,true,," + now + ",,,,,,,,,,,,," + id + ",",
+                        "data,a," + marker + ",true,true,," + now + ",,,,,,,,,,,,,,," + id + ",",
                         "data,a,,false,false,3," + now + "," + md5("old".getBytes(StandardCharsets.UTF_8))
-                                + ",STANDARD,false,,NOT-SSE,,,,,DISABLED,CRC64NVME," + acl + "," + id + ",",
+                                + ",STANDARD,false,,NOT-SSE,,,,,,,DISABLED,CRC64NVME," + acl + "," + id + ",",
                         "data,b," + locked + ",true,false,5," + now + "," + etag
-                                + ",STANDARD,false,,SSE-KMS,2030-01-01T00:00:00.000Z,GOVERNANCE,ON,,DISABLED,CRC64NVME,"
+                                + ",STANDARD,false,,SSE-KMS,2030-01-01T00:00:00.000Z,GOVERNANCE,ON,ON,730,,DISABLED,CRC64NVME,"
                                 + acl + "," + id + ",2027-03-11T00:00:00.000Z");
         configure(document("Current", ""));
         order();

@@ -15,7 +15,8 @@ class InventoryFormatTest {
         ByteBuffer golden = StandardCharsets.UTF_8.encode("""
                 {"inventories":[{"configuration":{"id":"i","enabled":true,"prefix":"p","allVersions":true,"weekly":false,"fields":["SIZE",\
                 "LAST_MODIFIED_DATE","ETAG","STORAGE_CLASS","IS_MULTIPART_UPLOADED","REPLICATION_STATUS","ENCRYPTION_STATUS","RETAIN_UNTIL_DATE",\
-                "LOCK_MODE","LEGAL_HOLD_STATUS","ACCESS_TIER","BUCKET_KEY_STATUS","CHECKSUM_ALGORITHM","ACCESS_CONTROL_LIST","OWNER","EXPIRATION_DATE"],\
+                "LOCK_MODE","LEGAL_HOLD_STATUS","EVENT_HOLD_STATUS","EVENT_HOLD_DURATION",\
+                "ACCESS_TIER","BUCKET_KEY_STATUS","CHECKSUM_ALGORITHM","ACCESS_CONTROL_LIST","OWNER","EXPIRATION_DATE"],\
                 "destination":{"arn":"a","account":null,"prefix":"d","encrypted":true,"keyId":"k"}},\
                 "route":{"bucket":"t:b","bucketId":1,"byInvitation":true,"key":"arn"},"orderedMillis":2,\
                 "attempt":{"seed":-3,"gateway":"g","leaseMillis":4,"publishing":true},"failure":{"millis":5,"count":6,"message":"m"},\

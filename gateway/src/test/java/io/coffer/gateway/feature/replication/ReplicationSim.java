@@ -3,7 +3,9 @@ package io.coffer.gateway.feature.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.common.metadata.object.VersionLock;
@@ -28,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -83,6 +86,7 @@ final class ReplicationSim {
                         "site" + i, time, Duration.ofMinutes(30L * random.nextInt(3)), random.nextLong()));
             }
             for (SimulatedSite site : sites) {
+                site.finishUpgrade();
                 site.replicateTo(others(site), 1 + sites.indexOf(site));
                 if (splits) {
                     List<String> keys = IntStream.range(0, KEYS)
@@ -151,12 +155,21 @@ final class ReplicationSim {
                 case 3, 4 ->
                     site.change(
                             version, new VersionChange.Tags(random.nextInt(4) == 0 ? Map.of() : Map.of("t", content)));
-                case 5 -> site.change(version, new VersionChange.Retention(mode, until, false));
+                case 5 -> site.change(version, new VersionChange.Retention(mode, until, anyEventHold(), false));
                 case 6 -> site.change(version, new VersionChange.LegalHold(true));
                 case 7 -> site.change(version, new VersionChange.LegalHold(false));
                 case 8 -> site.change(version, new VersionChange.Retention(null, 0, true));
                 default -> site.delete(version.key(), new VersionSelector.Exact(version.version()));
             }
+        }
+
+        /** A site may not have the hold that it releases yet, and the date then makes it a fixed retention. */
+        private @Nullable EventHold anyEventHold() {
+            return switch (random.nextInt(4)) {
+                case 0 -> EventHold.on(new HoldDuration(1 + random.nextInt(30), 0));
+                case 1 -> EventHold.OFF;
+                default -> null;
+            };
         }
 
         /**
@@ -173,7 +186,9 @@ final class ReplicationSim {
             before.forEach((name, version) -> {
                 VersionLock was = version.attributes().lock();
                 VersionLock is = after.get(name).attributes().lock();
-                assertThat(is.retainsLike(was, time.millis()) && (is.hold() || !was.hold()))
+                // A release ends an event hold, but not the date that the hold had reached.
+                VersionLock fixed = was.withRetention(was.mode(), was.retainedUntil(time.millis()));
+                assertThat(is.retainsLike(fixed, time.millis()) && (is.hold() || !was.hold()))
                         .as("%s had %s, and has %s", name, was, is)
                         .isTrue();
             });
@@ -259,10 +274,17 @@ final class ReplicationSim {
                                 version.deleteMarker(),
                                 version.etag(),
                                 version.attributes().tags(),
-                                attacks ? "" : version.attributes().lock())
+                                attacks
+                                        ? ""
+                                        : withoutOwnDate(version.attributes().lock()))
                         .toString());
             }
             return lines;
+        }
+
+        /** Each site counts the duration of an event hold by itself. */
+        private static VersionLock withoutOwnDate(VersionLock lock) {
+            return lock.eventHold() == null ? lock : lock.withRetention(lock.mode(), 1, lock.eventHold());
         }
 
         @Override

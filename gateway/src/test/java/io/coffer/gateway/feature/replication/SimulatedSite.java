@@ -155,6 +155,11 @@ final class SimulatedSite implements AutoCloseable {
         });
     }
 
+    void finishUpgrade() {
+        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.EVENT_HOLDS));
+        groups.tell(GROUP, new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+    }
+
     private void live() {
         if (life.getAndUpdate(left -> left > 0 ? left - 1 : left) == 0) {
             throw new Killed();

@@ -11,7 +11,6 @@ import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import java.util.Comparator;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,7 +87,7 @@ final class ReplicaMerge {
         long until = Math.max(given.untilMillis(), newer ? own.retainedUntil(now) : own.untilMillis());
 
         // The delay of a release is left out here, so that it does not keep the stricter mode from arriving with it.
-        long changed = told != null && newer ? Math.min(now, TimeUnit.MICROSECONDS.toMillis(told.stamp())) : now;
+        long changed = told != null && newer ? Math.min(now, told.stampMillis()) : now;
         boolean covers = given.retainedUntil(now) >= own.retainedUntil(changed)
                 && (newer || given.isUnderEventHold() || !own.isUnderEventHold());
         return own.withRetention(covers || (newer && !binds) ? given.mode() : own.mode(), until, hold);

@@ -76,7 +76,7 @@ record OldBucket(Site site, Bucket bucket, Adoption adoption, ForeignBucket fore
                 site.objects().replicas().note(bucket, List.of(), List.of(entry));
                 return;
             }
-            attributes = attributes(entry, head);
+            attributes = site.objects().replicas().storable(attributes(entry, head));
         }
         Matcher parts = PARTS.matcher(listed.etag());
         Provenance provenance =

@@ -4,9 +4,11 @@ import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Provenance;
+import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.replica.ReplicationRule;
@@ -214,6 +216,16 @@ public record CofferLink(Site site, Bucket bucket, ReplicationDestination destin
             if (!answer.getPresent() && head.getStep() != ReplicaRequest.Step.OFFER && !answer.hasUpload()) {
                 throw new RemoteException("the destination has not confirmed the replica");
             }
+            if (answer.getPresent()
+                    && !answer.getEventHolds()
+                    && head.getStep() != ReplicaRequest.Step.PART
+                    && head.getVersion()
+                            .getAttributes()
+                            .getLock()
+                            .getEventHold()
+                            .hasDuration()) {
+                throw ForeignLocks.droppedHold();
+            }
             return answer;
         }
     }
@@ -293,8 +305,17 @@ public record CofferLink(Site site, Bucket bucket, ReplicationDestination destin
         if (!isEncryptionKept(here, there)) {
             return "its encryption differs";
         }
+        VersionLock lock = theirs.lock();
+        EventHold hold = lock.eventHold();
+        if (hold != null
+                && hold.stamp() != 0
+                && hold.equals(ours.lock().eventHold())
+                && !destination.isOutstanding(here, false)) {
+            // Each site has counted the duration from the moment at which it learned of the change.
+            lock = lock.withRetention(lock.mode(), ours.lock().untilMillis(), hold);
+        }
         return Comparison.ofChanges(
-                ours, theirs.tags(), theirs.lock(), site.metadata().idClock().millis());
+                ours, theirs.tags(), lock, site.metadata().idClock().millis());
     }
 
     /** The replica of an unencrypted version gets its bucket's default, so a replica here does not bind its own original. */

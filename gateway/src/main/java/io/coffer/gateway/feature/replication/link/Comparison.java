@@ -180,10 +180,15 @@ public final class Comparison {
         }
     }
 
-    /** The difference in what clients can change of a version; empty for none. A stronger lock at the destination is none. */
+    /** The difference in what clients can change of a version; empty for none. A stronger lock at the destination is none, unless a release has not arrived. */
     static String ofChanges(ObjectAttributes here, Map<String, String> tags, VersionLock lock, long nowMillis) {
         if (!lock.retainsLike(here.lock(), nowMillis) || (here.lock().hold() && !lock.hold())) {
             return "its lock is weaker";
+        }
+        if (lock.isUnderEventHold()
+                && here.lock().eventHold() != null
+                && !here.lock().isUnderEventHold()) {
+            return "its event hold is still on";
         }
         return here.tags().equals(tags) ? "" : "its tags differ";
     }

@@ -1,6 +1,8 @@
 package io.coffer.gateway.feature.replication.link;
 
+import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.header.LockHeaders;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+import software.amazon.awssdk.services.s3.model.ObjectLockEventHold;
 import software.amazon.awssdk.services.s3.model.ObjectLockLegalHoldStatus;
 import software.amazon.awssdk.services.s3.model.Tag;
 
@@ -76,7 +79,19 @@ public record ForeignBucket(RemoteClient client, String name) {
         VersionLock hold = VersionLock.NONE.withHold(head.objectLockLegalHoldStatus() == ObjectLockLegalHoldStatus.ON);
         return mode == null || head.objectLockRetainUntilDate() == null
                 ? hold
-                : hold.withRetention(mode, head.objectLockRetainUntilDate().toEpochMilli());
+                : hold.withRetention(mode, head.objectLockRetainUntilDate().toEpochMilli(), eventHoldOf(head));
+    }
+
+    /** A hold that is on stays so even if its duration is unusable. The reported date is then its only minimum. */
+    private static @Nullable EventHold eventHoldOf(HeadObjectResponse head) {
+        if (head.objectLockEventHold() != ObjectLockEventHold.ON) {
+            return head.objectLockEventHold() == ObjectLockEventHold.OFF ? EventHold.OFF : null;
+        }
+        Integer days = head.objectLockEventHoldDurationDays();
+        Integer years = head.objectLockEventHoldDurationYears();
+        return EventHold.on(LockHeaders.durationOf(
+                        days == null || years != null ? null : days.toString(), years == null ? null : years.toString())
+                .orElse(new HoldDuration(1, 0)));
     }
 
     public static String unquoted(@Nullable String etag) {

@@ -18,9 +18,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.ObjectLockLegalHoldStatus;
+import software.amazon.awssdk.services.s3.model.ObjectLockRetention;
 import software.amazon.awssdk.services.s3.model.Tag;
 
 /**
@@ -52,7 +54,9 @@ public record ForeignLink(Site site, Bucket bucket, ReplicationDestination desti
             throws IOException, RequestException {
         String copy = copyOf(version);
         if (copy != null && update(version, copy)) {
-            note(version, copy);
+            if (!note(version, copy)) {
+                throw ForeignLocks.droppedHold();
+            }
             return List.of();
         }
         Order order = order(version);
@@ -72,8 +76,8 @@ public record ForeignLink(Site site, Bucket bucket, ReplicationDestination desti
                 }
                 failure = id.equals(version.version()) ? e : failure;
             }
-            if (order.covered() == null) {
-                note(unnoted);
+            if (order.covered() == null && !note(unnoted, version)) {
+                failure = ForeignLocks.droppedHold();
             }
         }
         ObjectVersion covered = order.covered();
@@ -82,7 +86,9 @@ public record ForeignLink(Site site, Bucket bucket, ReplicationDestination desti
                 && unnoted.getLast().version().version().compareTo(covered.version()) < 0) {
             unnoted.add(new Sent(covered, write(covered, pace)));
         }
-        note(unnoted);
+        if (!note(unnoted, version)) {
+            throw ForeignLocks.droppedHold();
+        }
         if (failure != null) {
             throw failure;
         }
@@ -204,14 +210,11 @@ public record ForeignLink(Site site, Bucket bucket, ReplicationDestination desti
         long now = site.metadata().idClock().millis();
         VersionLock ours = version.attributes().lock();
         VersionLock theirs = ForeignBucket.lockOf(head);
-        if (!theirs.retainsLike(ours, now) && ours.retainsLike(theirs, now)) {
+        Optional<ObjectLockRetention> retention = ForeignLocks.update(ours, theirs, now);
+        if (retention.isPresent()) {
             there.client()
-                    .call(s3 -> s3.putObjectRetention(b -> b.bucket(there.name())
-                            .key(key)
-                            .versionId(id)
-                            .retention(retention -> retention
-                                    .mode(String.valueOf(ours.mode()))
-                                    .retainUntilDate(ForeignUpload.until(ours)))));
+                    .call(s3 -> s3.putObjectRetention(
+                            b -> b.bucket(there.name()).key(key).versionId(id).retention(retention.get())));
         }
         if (ours.hold() && !theirs.hold()) {
             there.client()
@@ -223,14 +226,23 @@ public record ForeignLink(Site site, Bucket bucket, ReplicationDestination desti
         return true;
     }
 
-    private void note(List<Sent> sent) throws RequestException {
+    /** Returns false if the wanted version is among them, and has failed. The others fail again in their own transfers. */
+    private boolean note(List<Sent> sent, ObjectVersion wanted) throws IOException, RequestException {
+        boolean whole = true;
         for (Sent one : sent) {
-            note(one.version(), one.copy());
+            whole &= note(one.version(), one.copy()) || !one.version().version().equals(wanted.version());
         }
         sent.clear();
+        return whole;
     }
 
-    private void note(ObjectVersion version, String copy) throws RequestException {
+    /** Returns false, and notes a failure with the copy, if the store has ignored the version's event hold. */
+    private boolean note(ObjectVersion version, String copy) throws IOException, RequestException {
+        boolean whole = true;
+        if (version.attributes().lock().isUnderEventHold()) {
+            HeadObjectResponse head = there.head(version.key(), copy);
+            whole = head != null && ForeignBucket.lockOf(head).isUnderEventHold();
+        }
         boolean writtenBack = destination.kind() == ReplicationDestination.Kind.WRITE_BACK
                 && !copy.isEmpty()
                 && !copy.equals(VersionIds.NULL);
@@ -238,8 +250,9 @@ public record ForeignLink(Site site, Bucket bucket, ReplicationDestination desti
                 .replicas()
                 .note(
                         bucket,
-                        List.of(destination.receiptFor(version, false, copy, "")),
+                        List.of(destination.receiptFor(version, !whole, copy, "")),
                         writtenBack ? List.of(new SourceEntry(version.key(), copy)) : List.of());
+        return whole;
     }
 
     /** Asks for the copy of each version. The other objects of the destination are not listed. */

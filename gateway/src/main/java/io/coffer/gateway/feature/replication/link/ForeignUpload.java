@@ -117,8 +117,12 @@ record ForeignUpload(
                                     UriEncoding.component(tag.getKey()) + "=" + UriEncoding.component(tag.getValue()))
                             .collect(Collectors.joining("&")));
         }
-        VersionLock lock = attributes.lock();
-        if (lock.retains(site.metadata().idClock().millis())) {
+        long now = site.metadata().idClock().millis();
+        VersionLock lock = attributes.lock().at(now);
+        if (lock.eventHold() != null && lock.isUnderEventHold()) {
+            headers.putAll(LockHeaders.of(lock.eventHold()));
+        }
+        if (lock.retains(now)) {
             headers.put(LockHeaders.MODE, String.valueOf(lock.mode()));
             headers.put(LockHeaders.UNTIL, until(lock).toString());
         }

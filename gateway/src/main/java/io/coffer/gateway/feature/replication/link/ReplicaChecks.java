@@ -60,7 +60,7 @@ public final class ReplicaChecks {
                     bucket,
                     Set.of("s3:PutObjectRetention"),
                     null,
-                    new VersionChange.Retention(lock.mode(), lock.untilMillis(), false)));
+                    new VersionChange.Retention(lock.mode(), lock.untilMillis(), lock.eventHold(), false)));
         }
         if (lock.hold()) {
             access.require(

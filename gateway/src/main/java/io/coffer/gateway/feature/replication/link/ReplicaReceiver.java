@@ -88,7 +88,9 @@ public record ReplicaReceiver(Site site) {
                 site.classes()
                         .assign(
                                 bucket,
-                                ContentHeaders.ofReplica(given.attributes()).withAcl(grants ? acl : null)),
+                                ContentHeaders.ofReplica(
+                                                site.objects().replicas().storable(given.attributes()))
+                                        .withAcl(grants ? acl : null)),
                 Provenance.of(Provenance.Source.COFFER, given.provenance().foreignId())
                         .with(new Provenance.Stamps(stamps.tags(), stamps.hold(), grants ? stamps.acl() : 0)));
     }
@@ -98,7 +100,8 @@ public record ReplicaReceiver(Site site) {
             throws RequestException, IOException {
         Replicas replicas = site.objects().replicas();
         ReplicaRequest head = frame.head();
-        ReplicaAnswer.Builder answer = ReplicaAnswer.newBuilder().setPresent(true);
+        ReplicaAnswer.Builder answer =
+                ReplicaAnswer.newBuilder().setPresent(true).setEventHolds(true);
         if (version.deleteMarker() && head.getStep() != ReplicaRequest.Step.OFFER) {
             throw ReplicaFrame.malformed();
         }

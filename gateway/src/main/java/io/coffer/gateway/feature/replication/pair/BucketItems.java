@@ -11,6 +11,7 @@ import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.ObjectOwnership;
 import io.coffer.common.metadata.bucket.PublicAccessBlock;
@@ -38,6 +39,7 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
 
     private static final String LOCK = "lock";
     private static final String RETENTION = "retention";
+    private static final String EVENT_HOLD = "event-hold";
     private static final String SIGNING_KEY = "signing-key/";
     private static final String LINK = "link/";
     private static final int DAYS_OF_A_YEAR = 365;
@@ -112,7 +114,8 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
                 .put("region", bucket.region())
                 .flag("any-case", bucket.anyCase())
                 .flag(LOCK, lock.enabled())
-                .put(RETENTION, json(lock.defaultRetention()))
+                .put(RETENTION, json(Period.ofRetention(lock.defaultRetention())))
+                .put(EVENT_HOLD, json(Period.ofEventHold(lock.defaultRetention())))
                 .put("ownership", json(settings.ownership()))
                 .put("block", json(settings.publicAccessBlock()))
                 .put("encryption", json(settings.encryption()))
@@ -175,7 +178,7 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
             }
         }
         writeLinks(bucket, change);
-        if (change.touches(LOCK) || change.touches(RETENTION)) {
+        if (change.touches(LOCK) || change.touches(RETENTION) || change.touches(EVENT_HOLD)) {
             tighten(bucket, wanted);
         }
         ItemFields before = change.before();
@@ -191,9 +194,36 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
                 "encryption", new BucketSetting.Encrypted(setting(fields, "encryption", BucketEncryption.class)));
     }
 
+    /** A default retention travels as two fields of this form, so that a site of an earlier release can read the first. */
+    record Period(RetentionMode mode, int days, int years) {
+        static @Nullable Period ofRetention(ObjectLock.@Nullable DefaultRetention of) {
+            return of == null || of.days() + of.years() == 0 ? null : new Period(of.mode(), of.days(), of.years());
+        }
+
+        static @Nullable Period ofEventHold(ObjectLock.@Nullable DefaultRetention of) {
+            return of == null || of.eventHold() == null
+                    ? null
+                    : new Period(
+                            of.mode(), of.eventHold().days(), of.eventHold().years());
+        }
+    }
+
     private static ObjectLock lock(ItemFields fields) {
-        ObjectLock.DefaultRetention retention = setting(fields, RETENTION, ObjectLock.DefaultRetention.class);
-        return new ObjectLock(fields.has(LOCK) || retention != null, retention);
+        Period period = setting(fields, RETENTION, Period.class);
+        Period hold = setting(fields, EVENT_HOLD, Period.class);
+        if (hold != null) {
+            Period minimum = period == null ? new Period(hold.mode(), 0, 0) : period;
+            return new ObjectLock(
+                    true,
+                    new ObjectLock.DefaultRetention(
+                            minimum.mode(),
+                            minimum.days(),
+                            minimum.years(),
+                            new HoldDuration(hold.days(), hold.years())));
+        }
+        return period == null
+                ? new ObjectLock(fields.has(LOCK), null)
+                : new ObjectLock(true, new ObjectLock.DefaultRetention(period.mode(), period.days(), period.years()));
     }
 
     private Bucket create(String id, ItemFields wanted) throws PairException, RequestException {
@@ -257,11 +287,16 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
         return had != null
                 && (wanted == null
                         || days(wanted) < days(had)
+                        || holdDays(wanted) < holdDays(had)
                         || (had.mode() == RetentionMode.COMPLIANCE && wanted.mode() != RetentionMode.COMPLIANCE));
     }
 
     private static long days(ObjectLock.DefaultRetention retention) {
-        return retention.days() + (long) DAYS_OF_A_YEAR * retention.years();
+        return Math.max(holdDays(retention), retention.days() + (long) DAYS_OF_A_YEAR * retention.years());
+    }
+
+    private static int holdDays(ObjectLock.DefaultRetention retention) {
+        return retention.eventHold() == null ? 0 : retention.eventHold().nominalDays();
     }
 
     /**

@@ -33,6 +33,7 @@ final class Merger {
             "guards",
             "lock",
             "retention",
+            "event-hold",
             "encryption");
 
     private final Items items;

@@ -3,12 +3,14 @@ package io.coffer.gateway.feature.replication.pair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.common.metadata.bucket.RetentionMode;
@@ -400,6 +402,22 @@ class PairTest {
         retain(b, RetentionMode.GOVERNANCE, 1);
         a.settle();
         assertEqualSites();
+    }
+
+    @Test
+    void aDefaultEventHoldTravelsAndIsNotTakenAway() throws Exception {
+        a.group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.EVENT_HOLDS));
+        b.group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.EVENT_HOLDS));
+        ObjectLock held = new ObjectLock(
+                true, new ObjectLock.DefaultRetention(RetentionMode.COMPLIANCE, 0, 0, new HoldDuration(30, 0)));
+        a.buckets.set(a.bucket("photos"), new BucketSetting.Locks(held));
+        a.settle();
+        assertEqualSites();
+
+        retain(a, RetentionMode.COMPLIANCE, 60);
+        a.settle();
+        assertThat(b.bucket("photos").settings().partition().lock()).isEqualTo(held);
+        assertThat(a.problems()).singleElement().asString().contains("weaker");
     }
 
     private static void retain(PairSite site, RetentionMode mode, int days) throws Exception {

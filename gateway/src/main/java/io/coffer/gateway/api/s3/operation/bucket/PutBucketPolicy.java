@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.s3.operation.bucket;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.grants.KnownAccounts;
 import io.coffer.gateway.access.request.Documents;
@@ -21,6 +22,7 @@ import io.coffer.gateway.store.object.BucketService;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Set;
 
 /** Replaces a bucket's policy. Only the owner may do so. */
@@ -66,6 +68,14 @@ public final class PutBucketPolicy implements Operation {
         if (policy.usesClaims() && !accounts.haveUsers()) {
             // A gateway of the version before could not read the policy, and would let nobody into the bucket.
             throw new RequestException(RequestError.UPGRADE_UNFINISHED);
+        }
+        if (StandardCharsets.UTF_8
+                .decode(policy.toBytes())
+                .toString()
+                .toLowerCase(Locale.ROOT)
+                .contains("s3:object-lock-event-hold")) {
+            // The same holds for the condition keys of event holds.
+            changes.requireVersion(KnownVersions.EVENT_HOLDS);
         }
         KnownAccounts.Now known = accounts.now();
         for (PrincipalName name : policy.principals()) {

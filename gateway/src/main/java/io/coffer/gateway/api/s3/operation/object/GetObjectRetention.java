@@ -45,6 +45,9 @@ public final class GetObjectRetention implements Operation {
         if (mode == null) {
             throw new RequestException(RequestError.NO_SUCH_OBJECT_LOCK_CONFIGURATION);
         }
-        return S3Response.xml(200, found.headers(), RetentionXml.retention(mode, lock.untilMillis()));
+        return S3Response.xml(
+                200,
+                found.headers(),
+                RetentionXml.retention(mode, lock.retainedUntil(request.nowMillis()), lock.eventHold()));
     }
 }

@@ -199,7 +199,9 @@ final class ObjectRead {
         }
         Map<String, String> tags = !all.tags().isEmpty() && may(request, bucket, READ_TAGS) ? all.tags() : Map.of();
         boolean tellsHold = (lock.hold() || lock.released()) && may(request, bucket, READ_HOLD);
-        VersionLock told = (lock.mode() == null || may(request, bucket, READ_RETENTION) ? lock : VersionLock.NONE)
+        VersionLock told = (lock.mode() == null || may(request, bucket, READ_RETENTION)
+                        ? lock.at(request.nowMillis())
+                        : VersionLock.NONE)
                 .withHoldOf(tellsHold ? lock : VersionLock.NONE);
         return all.withTags(tags).withLock(told);
     }
