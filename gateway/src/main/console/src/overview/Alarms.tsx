@@ -27,6 +27,7 @@ const PAGES: Partial<Record<Alarm["kind"], typeof HARDWARE>> = {
   JOB_LATE: JOBS,
   QUOTA_NEARLY_FULL: { label: t.open.quotas, path: "/quotas" },
   ROOT_KEY_UNUSABLE: JOBS,
+  TIER_OBJECTS_UNREADABLE: { label: t.open.tiers, path: "/tiers" },
   UPGRADE_UNFINISHED: { label: t.open.upgrade, path: "/system/upgrade" },
 };
 

@@ -30,6 +30,11 @@ function actionsOf({ state, place, problem }: Tier): Action[] {
   return state.startsWith("RECALL") ? [...owning, "resume", "remove"] : [...owning, "recall"];
 }
 
+function troubleOf({ problem, unreadableObjects, failingMoves }: Tier): string {
+  const unreadable = unreadableObjects > 0 && t.unreadable(count(unreadableObjects));
+  return [unreadable, problem, failingMoves && t.movesFail(failingMoves)].filter(Boolean).join("; ");
+}
+
 export default function Tiers() {
   const { may } = useSession();
   const [dialog, open] = useDialog();
@@ -95,9 +100,9 @@ export default function Tiers() {
             },
             {
               title: t.state,
-              cell: ({ state, problem }) => (
-                <Text size="sm" truncate title={problem}>
-                  {[STATES[state], problem].filter(Boolean).join(": ")}
+              cell: (tier) => (
+                <Text size="sm" truncate title={troubleOf(tier)}>
+                  {[STATES[tier.state], troubleOf(tier)].filter(Boolean).join(": ")}
                 </Text>
               ),
             },

@@ -19,6 +19,7 @@ export const de: typeof en = {
     METADATA_UNREACHABLE: "Metadaten nicht erreichbar",
     VOLUMES_UNAVAILABLE: "Daten nicht verfügbar",
     VOLUMES_AT_RISK: "Daten gefährdet",
+    TIER_OBJECTS_UNREADABLE: "Tier hat unlesbare Objekte",
     NO_OPEN_VOLUME: "Kein Ort für Daten",
     DISK_FULL: "Platte voll",
     ROOT_KEY_UNUSABLE: "Root-Schlüssel nicht nutzbar",
@@ -53,6 +54,7 @@ export const de: typeof en = {
     UPGRADE_UNFINISHED: "Upgrade nicht abgeschlossen",
   },
   open: {
+    tiers: "Zum Tiering",
     disk: "Zur Platte",
     node: "Zum Knoten",
     hardware: "Zur Hardware",

@@ -18,6 +18,7 @@ export const en = {
     METADATA_UNREACHABLE: "Metadata unreachable",
     VOLUMES_UNAVAILABLE: "Data unavailable",
     VOLUMES_AT_RISK: "Data at risk",
+    TIER_OBJECTS_UNREADABLE: "Tier has unreadable objects",
     NO_OPEN_VOLUME: "No place for data",
     DISK_FULL: "Disk full",
     ROOT_KEY_UNUSABLE: "Root key unusable",
@@ -52,6 +53,7 @@ export const en = {
     UPGRADE_UNFINISHED: "Upgrade unfinished",
   },
   open: {
+    tiers: "Go to Tiering",
     disk: "Open the disk",
     node: "Open the node",
     hardware: "Go to Hardware",

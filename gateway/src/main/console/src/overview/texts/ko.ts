@@ -18,6 +18,7 @@ export const ko: typeof en = {
     METADATA_UNREACHABLE: "메타데이터 연결 불가",
     VOLUMES_UNAVAILABLE: "데이터 사용 불가",
     VOLUMES_AT_RISK: "데이터 위험",
+    TIER_OBJECTS_UNREADABLE: "계층에 읽을 수 없는 객체 있음",
     NO_OPEN_VOLUME: "데이터를 저장할 곳 없음",
     DISK_FULL: "디스크 가득 참",
     ROOT_KEY_UNUSABLE: "루트 키 사용 불가",
@@ -52,6 +53,7 @@ export const ko: typeof en = {
     UPGRADE_UNFINISHED: "업그레이드 미완료",
   },
   open: {
+    tiers: "계층화 보기",
     disk: "디스크 보기",
     node: "노드 보기",
     hardware: "하드웨어 보기",

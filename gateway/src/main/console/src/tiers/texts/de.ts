@@ -24,6 +24,8 @@ export const de: typeof en = {
   stored: "Gespeichert",
   held: "Einbehalten",
   state: "Zustand",
+  unreadable: (objects: string) => `Am Ziel verloren oder archiviert: ${objects}`,
+  movesFail: (problem: string) => `Verschieben schlägt fehl: ${problem}`,
   active: "Aktiv",
   rescuing: "Sucht verlorene Objekte",
   recalling: "Wird zurückgeholt",

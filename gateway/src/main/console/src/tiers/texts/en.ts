@@ -22,6 +22,8 @@ export const en = {
   stored: "Stored",
   held: "Held",
   state: "State",
+  unreadable: (objects: string) => `Lost or archived at the remote: ${objects}`,
+  movesFail: (problem: string) => `Moves fail: ${problem}`,
   active: "Active",
   rescuing: "Searching for lost objects",
   recalling: "Being recalled",

@@ -24,6 +24,8 @@ export const ko: typeof en = {
   stored: "저장됨",
   held: "보류됨",
   state: "상태",
+  unreadable: (objects: string) => `원격에서 손실 또는 아카이브됨: ${objects}`,
+  movesFail: (problem: string) => `이동 실패: ${problem}`,
   active: "활성",
   rescuing: "손실된 객체 검색 중",
   recalling: "회수 중",

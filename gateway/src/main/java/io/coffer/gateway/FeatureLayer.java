@@ -120,7 +120,13 @@ final class FeatureLayer {
         cache = new ObjectCache(stored, settings.cache(), clock, Ticker.SYSTEM);
         deliveryAccess = new DeliveryAccess(new StoredOwners(access.blocks), store.keys, clock);
         verifier = new Verifier(
-                metadata, store.maps, parts.stores(), Ticker.SYSTEM, parts.secrets(), Verifier.Budget.DEFAULT);
+                metadata,
+                store.maps,
+                parts.stores(),
+                store.tiers.probe(),
+                Ticker.SYSTEM,
+                parts.secrets(),
+                Verifier.Budget.DEFAULT);
         backups = new BackupJobs(parts.metadata(), parts.sealer().sealer(), clock, parts.secrets());
         history = new History(metadata, store.maps, clock, parts.secrets());
         usage = new TrafficRecorder(metadata, clock, parts.secrets().nextLong());
@@ -138,6 +144,7 @@ final class FeatureLayer {
                 new CertificateInventory(metadata, domains, parts.authority()),
                 history,
                 quotaSurvey::atSoftLevel,
+                store.tiers,
                 clock));
         alarmDelivery = new AlarmDelivery(parts.alarms(), health::latest, metadata, inspection.peers(), clock);
         branding = new StoredBranding(metadata, clock);

@@ -221,15 +221,25 @@ public final class RestoreSource implements Closeable {
 
     private void tellLost(RestoredMetadata states) {
         lost.set(0);
-        long all = new LostVersions(states).find(one -> {
+        LostVersions.Totals totals = new LostVersions(states).find(one -> {
             lost.incrementAndGet();
             tell("lost: " + one.bucket() + "/" + printable(one.key())
                     + (one.version().isEmpty() ? "" : " (version " + one.version() + ")"));
         });
-        tell(
-                lost.get() == 0
-                        ? "Nothing of the backup is lost (objects and older versions: " + all + ")."
-                        : lost + " of " + all + " objects and older versions can't be read from these disks.");
+        long all = totals.versions();
+        if (lost.get() > 0) {
+            tell(lost + " of " + all + " objects and older versions can't be read from these disks."
+                    + " Any that moved to a remote tier after the backup return when you take that tier over.");
+        } else if (totals.tiered() > 0) {
+            tell("Nothing is missing on the disks (objects and older versions: " + all + ").");
+        } else {
+            tell("Nothing of the backup is lost (objects and older versions: " + all + ").");
+        }
+        if (totals.tiered() > 0) {
+            tell("Not checked: the bytes that " + totals.tiered()
+                    + " of them have in remote tiers. Start the store, and run"
+                    + " './coffer admin verify --quick', which names the versions that a tier has lost.");
+        }
     }
 
     /** A key stays on its line, and is no command to a terminal. */

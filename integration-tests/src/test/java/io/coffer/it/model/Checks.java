@@ -9,6 +9,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,14 @@ final class Checks {
 
     /** A new capability adds its check here. The later ones rely on the first, which compares the listings with the model. */
     private final List<Consumer<Observation>> all = List.of(
-            this::versions, this::replicas, this::events, this::search, this::usage, this::quotas, this::verification);
+            this::versions,
+            this::replicas,
+            this::events,
+            this::search,
+            this::usage,
+            this::quotas,
+            this::verification,
+            this::tiers);
 
     Checks(Scene scene) {
         this.scene = scene;
@@ -310,9 +318,22 @@ final class Checks {
         });
     }
 
-    void verification(Observation observed) {
+    /** No fault of a round loses an object, so a sweep that has counted one was wrong. */
+    private void tiers(Observation observed) {
+        store.list("tiers").stream()
+                .filter(tier -> tier.path("unreadableObjects").asLong() > 0)
+                .forEach(tier -> scene.report(Finding.of(Promise.TIERS, "nothing is lost, but the tier is " + tier)));
+    }
+
+    /** Returns the versions whose bytes a remote tier has lost. */
+    Set<Stored> verification(Observation observed) {
+        Set<Stored> lostInTiers = new HashSet<>();
         Map<String, JsonNode> reported = new HashMap<>();
-        for (JsonNode page : store.pages("verify", Map.of())) {
+        for (JsonNode page : store.pages("verify", Map.of("readTiers", true))) {
+            if (page.at("/counts/tiered").asLong() > 0) {
+                scene.report(
+                        Finding.of(Promise.VERIFY, "the remote works, but is not checked: " + page.path("counts")));
+            }
             for (JsonNode object : page.path("objects")) {
                 if (!object.path("verdict").asString().equals("DEGRADED")) {
                     reported.put(
@@ -329,6 +350,10 @@ final class Checks {
             observed.in(bucket).filter(_ -> bucket.site == store).forEach(seen -> {
                 JsonNode verdict = reported.get(String.join(
                         "/", bucket.name, seen.listed().key(), seen.listed().id()));
+                if (verdict != null
+                        && verdict.at("/worstExtent/problem").asString().contains("has lost the remote object")) {
+                    lostInTiers.add(seen.listed());
+                }
                 if (seen.isReadable() != (verdict == null)) {
                     scene.report(new Finding(
                             Promise.VERIFY,
@@ -341,6 +366,7 @@ final class Checks {
                 }
             });
         }
+        return lostInTiers;
     }
 
     /** Waits until moves, conversions, drains, rewraps and repair have ended. */

@@ -21,6 +21,13 @@ final class Disaster {
     /** The report names no id for a current version. */
     private static final String CURRENT = "current";
 
+    /**
+     * @param named the versions that the restore has reported as lost
+     * @param inTiers those that a verification has found lost in a remote tier
+     * @param admitsTiers whether the restore has said that it has not checked the tiers
+     */
+    private record Losses(Set<String> named, Set<Stored> inTiers, boolean admitsTiers) {}
+
     private Disaster() {}
 
     /**
@@ -55,10 +62,16 @@ final class Disaster {
         takeOverTiers(scene.store);
         scene.moves.abandonAll();
         Observation observed = Observation.of(scene.model.bucketsAt(scene.store), true);
+        Losses losses = new Losses(lost, checks.verification(observed), report.contains("Not checked: the bytes"));
         for (Key key : observed.keys()) {
-            checkKey(scene, key, observed.of(key), backup.states().getOrDefault(key, Set.of()), lost);
+            checkKey(scene, key, observed.of(key), backup.states().getOrDefault(key, Set.of()), losses);
         }
-        checks.verification(observed);
+        if (!losses.inTiers().isEmpty()) {
+            // A take-over is followed by a sweep.
+            Waits.until(
+                    Promise.TIERS.words,
+                    () -> scene.store.get("health").path("alarms").toString().contains("TIER_OBJECTS_UNREADABLE"));
+        }
         scene.journal.requireNoFailure();
     }
 
@@ -76,7 +89,7 @@ final class Disaster {
                         .collect(Collectors.joining()));
     }
 
-    private static void checkKey(Scene scene, Key key, List<Seen> seen, Set<List<Version>> states, Set<String> lost) {
+    private static void checkKey(Scene scene, Key key, List<Seen> seen, Set<List<Version>> states, Losses losses) {
         List<Version> restored = states.stream()
                 .filter(state -> Seen.match(seen, state))
                 .findFirst()
@@ -89,7 +102,9 @@ final class Disaster {
         for (int i = 0; i < seen.size(); i++) {
             String name = key.path().substring(1) + " "
                     + (i == 0 ? CURRENT : seen.get(i).listed().id());
-            checkLoss(scene, key, restored.get(i), seen.get(i), lost.contains(name));
+            boolean isInTier = losses.inTiers().contains(seen.get(i).listed());
+            boolean wasReported = losses.named().contains(name) || (isInTier && losses.admitsTiers());
+            checkLoss(scene, key, restored.get(i), seen.get(i), isInTier, wasReported);
         }
     }
 
@@ -107,9 +122,10 @@ final class Disaster {
     }
 
     /** A version may be lost only if it was deleted after the backup, the store had a reason to release its bytes, and the restore says so. */
-    private static void checkLoss(Scene scene, Key key, Version version, Seen seen, boolean wasReported) {
+    private static void checkLoss(
+            Scene scene, Key key, Version version, Seen seen, boolean isInTier, boolean wasReported) {
         boolean wasDeleted = key.versions.stream().noneMatch(one -> one.serial() == version.serial());
-        String reason = wasDeleted ? scene.model.reasonToRelease() : "";
+        String reason = wasDeleted ? scene.model.reasonToRelease(isInTier) : "";
         if (!seen.isReadable() && (reason.isEmpty() || !wasReported)) {
             String text = reason.isEmpty()
                     ? "The store had no reason to release it"

@@ -87,13 +87,16 @@ final class Emptying {
                 .filter(key -> !key.endsWith("coffer-tier.json"))
                 .toList();
         List<JsonNode> tiers = scene.store.list("tiers");
+        boolean hasLosses = false;
         for (JsonNode tier : tiers) {
-            if (tier.path("heldObjects").asLong() > 0) {
+            boolean hasAlarm = tier.path("unreadableObjects").asLong() > 0;
+            hasLosses |= hasAlarm;
+            if (tier.path("heldObjects").asLong() > 0 || hasAlarm) {
                 scene.store.admin(
                         "POST", "tiers/" + tier.path("name").asString() + "/sweep", Map.of("deleteHeld", true));
             }
         }
-        return left.isEmpty() ? "" : " the tiers " + tiers + " have " + left;
+        return left.isEmpty() && !hasLosses ? "" : " the tiers " + tiers + " have " + left;
     }
 
     /** The next scan is twelve hours away by the monotonic clock, but a restart of the system group's leader begins one. */

@@ -62,7 +62,7 @@ final class Faults {
     /** Call it after the round, because a backup of that round may have ended at any moment of the fault. */
     void noteShortage() {
         if (wasStoreShort) {
-            scene.model.allowRelease("space was short");
+            scene.model.noteShortage();
         }
     }
 

@@ -6,7 +6,6 @@ import io.coffer.it.LoopFileSystem;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.store.Store;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One process of Coffer with its disks. It keeps its ports and its log through restarts. */
@@ -130,14 +128,6 @@ final class Host implements AutoCloseable {
 
     private String announced(Pattern address) {
         return address.matcher(startLog).results().findFirst().orElseThrow().group(1);
-    }
-
-    Stream<String> logLines() {
-        try {
-            return new String(Files.readAllBytes(log()), StandardCharsets.UTF_8).lines();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private Path log() {

@@ -20,14 +20,6 @@ enum KnownFailure {
         }
     },
 
-    /** A restore counts every version in a remote tier as present, although the tier's copy of a deleted one may be gone. */
-    RESTORE_TRUSTS_TIERS {
-        @Override
-        boolean explains(Finding finding, Scene scene) {
-            return finding.promise() == Promise.RESTORE && isLostInTier(finding, scene);
-        }
-    },
-
     /** A change of tags or of a lock sends the whole version to a site at which it was deleted. */
     AMENDMENT_REVIVES_REPLICA {
         @Override
@@ -42,28 +34,7 @@ enum KnownFailure {
                                     twin.amendedAlone.contains(seen.listed().id()))
                             .isPresent();
         }
-    },
-
-    /** Verification does not read remote tiers. */
-    VERIFY_SKIPS_TIERS {
-        @Override
-        boolean explains(Finding finding, Scene scene) {
-            return finding.promise() == Promise.VERIFY && isLostInTier(finding, scene);
-        }
     };
 
     abstract boolean explains(Finding finding, Scene scene);
-
-    /** During a recall a version shows the class STANDARD while its bytes are still in the tier, and only the log tells that. */
-    private static boolean isLostInTier(Finding finding, Scene scene) {
-        Seen seen = finding.seen();
-        if (seen == null || seen.isReadable()) {
-            return false;
-        }
-        String start = "object " + seen.listed().bucket() + "/" + seen.listed().key() + " can't be read";
-        return seen.isInRemoteTier()
-                || scene.store.hosts.stream()
-                        .flatMap(Host::logLines)
-                        .anyMatch(line -> line.contains(start) && line.contains("has failed: NoSuchKey"));
-    }
 }

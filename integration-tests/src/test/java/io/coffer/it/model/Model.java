@@ -23,6 +23,7 @@ final class Model {
     private @Nullable Map<Key, Set<List<Version>>> recording;
     private @Nullable Backup backup;
     private String reasonToRelease = "";
+    private boolean wasShortOfSpace;
 
     /**
      * A complete backup.
@@ -142,6 +143,7 @@ final class Model {
         if (id != null) {
             backup = new Backup(id, now, Objects.requireNonNull(recording));
             reasonToRelease = "";
+            wasShortOfSpace = false;
         } else {
             allowRelease("a later backup may be complete");
         }
@@ -153,9 +155,14 @@ final class Model {
         reasonToRelease = reasonToRelease.isEmpty() ? reason : reasonToRelease;
     }
 
-    /** Empty if the backup must still have the versions that were deleted after it. */
-    synchronized String reasonToRelease() {
-        return reasonToRelease;
+    /** Notes a shortage, which costs deleted data on the disks, but none in remote tiers. */
+    synchronized void noteShortage() {
+        wasShortOfSpace = true;
+    }
+
+    /** Empty if the backup must still have the versions that were deleted after it, in a remote tier or on the disks. */
+    synchronized String reasonToRelease(boolean isInTier) {
+        return reasonToRelease.isEmpty() && wasShortOfSpace && !isInTier ? "space was short" : reasonToRelease;
     }
 
     synchronized Optional<Backup> backup() {

@@ -13,7 +13,8 @@ enum Promise {
     USAGE("The usage is that of the stored versions"),
     VERIFY("Verification reports a loss exactly when there is one"),
     JOBS("Once the faults have ended, background work finishes and the store is healthy"),
-    RESTORE("A restored backup has everything that the restore does not report as lost"),
+    RESTORE("A restored backup has everything that the restore does not report as lost or as not checked"),
+    TIERS("A tier has an alarm exactly when it has lost objects"),
     EMPTY("When everything is deleted, the disks and the tiers become empty");
 
     final String words;

@@ -1,27 +1,33 @@
 package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.BackupMarks;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.reclaim.KeptReply;
 import io.coffer.common.metadata.reclaim.QueueReply;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +53,18 @@ public final class BackupHold implements Measured {
     private final Map<DiskId, Long> freed = new HashMap<>();
 
     private long freedMillis;
+
+    private final Map<Search, Position> positions = new HashMap<>();
+
+    private record Search(GroupId group, boolean onlyReplaced) {}
+
+    /** A search in these volumes finds nothing that was due before this time. */
+    private record Position(long mark, Set<VolumeId> volumes, long millis) {}
+
+    /** @param isReplaced whether a restore finds later copies of the extents */
+    record Choice(List<ExtentSlice> extents, boolean isReplaced) {
+        static final Choice NOTHING = new Choice(List.of(), false);
+    }
 
     /** The bytes of the extents that came due from a mark until a later time. */
     private record Tally(long mark, long untilMillis, long bytes) {}
@@ -83,30 +101,91 @@ public final class BackupHold implements Measured {
     }
 
     /**
-     * Chooses the oldest kept extents whose deletion ends a shortage of space; none if there is no shortage.
+     * Chooses kept extents whose deletion ends a shortage of space; none if there is no shortage. Only extents on the disks that are short count.
+     * The replaced copies of all groups go before any deleted object, and older extents before newer ones.
      *
-     * @param kept oldest first
      * @param policies the names of the configured protection policies
      * @param nowMillis by this server's clock
      */
-    List<ExtentSlice> toGiveUp(List<ExtentSlice> kept, ClusterMap map, List<String> policies, long nowMillis) {
+    Choice toGiveUp(GroupId group, long mark, int limit, ClusterMap map, List<String> policies, long nowMillis)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
         // A clock that was set back ends the wait too.
         if (Math.abs(nowMillis - freedMillis) >= Limits.FREED_SPACE_REPORTED.toMillis()) {
             freed.clear();
         }
         Predicate<Volume> isUnneeded = UnusedVolumes.unneeded(map, policies);
-        int count = 0;
-        while (count < kept.size() && retention.isShortOfSpace(map, isUnneeded, freed)) {
-            ExtentSlice extent = kept.get(count++);
-            Volume volume = map.volumes().get(extent.volume());
-            if (volume != null) {
+        Set<DiskId> shortDisks = retention.shortDisks(map, isUnneeded, freed);
+        if (shortDisks.isEmpty()) {
+            return Choice.NOTHING;
+        }
+        Set<VolumeId> volumes = map.volumes().values().stream()
+                .filter(volume -> isOn(volume, shortDisks))
+                .map(Volume::id)
+                .collect(Collectors.toSet());
+        // Before that version no extent counts as replaced, and the leaders of other groups may not know the query.
+        boolean tellsReplaced = calls.hasReached(KnownVersions.EVENT_HOLDS);
+        List<ExtentSlice> kept = tellsReplaced ? find(new Search(group, true), mark, volumes, limit) : List.of();
+        boolean isReplaced = !kept.isEmpty();
+        if (!isReplaced) {
+            kept = find(new Search(group, false), mark, volumes, limit);
+            if (tellsReplaced && !kept.isEmpty() && anyGroupKeepsReplaced(map, volumes, nowMillis)) {
+                return Choice.NOTHING;
+            }
+        }
+        List<ExtentSlice> chosen = new ArrayList<>();
+        Set<DiskId> stillShort = shortDisks;
+        for (ExtentSlice extent : kept) {
+            Volume volume = Objects.requireNonNull(map.volumes().get(extent.volume()));
+            if (isOn(volume, stillShort)) {
+                chosen.add(extent);
                 long chunkBytes =
                         Math.ceilDiv(extent.extentLength(), volume.scheme().readQuorum());
                 volume.members().forEach(member -> freed.merge(member.disk(), chunkBytes, Long::sum));
+                freedMillis = nowMillis;
+                stillShort = retention.shortDisks(map, isUnneeded, freed);
             }
-            freedMillis = nowMillis;
         }
-        return kept.subList(0, count);
+        return new Choice(chosen, isReplaced);
+    }
+
+    private static boolean isOn(Volume volume, Set<DiskId> disks) {
+        return volume.members().stream().anyMatch(member -> disks.contains(member.disk()));
+    }
+
+    /** The leader of such a group gives them up. A group that does not answer cannot end the shortage, so it is not waited for. */
+    private boolean anyGroupKeepsReplaced(ClusterMap map, Set<VolumeId> volumes, long nowMillis)
+            throws MetadataUnavailableException, InterruptedException {
+        BackupMarks known = marks.read().value();
+        for (GroupId group : map.bucketGroups()) {
+            OptionalLong mark =
+                    known.earliest(group, nowMillis - retention.keepDeleted().toMillis());
+            try {
+                if (mark.isPresent()
+                        && !find(new Search(group, true), mark.getAsLong(), volumes, 1)
+                                .isEmpty()) {
+                    return true;
+                }
+            } catch (MetadataUnavailableException | RefusedException e) {
+                LOG.debug("group {} is not asked for its replaced copies: {}", group.value(), e.getMessage());
+            }
+        }
+        return false;
+    }
+
+    /** Goes on where the last search has ended, so that a lasting shortage does not read the whole queue at every step. */
+    private List<ExtentSlice> find(Search search, long mark, Set<VolumeId> volumes, int limit)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        Position last = positions.get(search);
+        long from = last != null && last.mark() == mark && last.volumes().containsAll(volumes) ? last.millis() : mark;
+        KeptReply part;
+        do {
+            part = calls.ask(
+                    search.group(),
+                    new ReclaimQuery.FindKept(mark, from, List.copyOf(volumes), search.onlyReplaced(), limit));
+            from = part.nextMillis();
+            positions.put(search, new Position(mark, volumes, from));
+        } while (part.extents().isEmpty() && !part.complete());
+        return part.extents();
     }
 
     /** Adds the extents that have come due since the last count. */
@@ -123,10 +202,11 @@ public final class BackupHold implements Measured {
     }
 
     /** Notes that extents were deleted although a backup may name them. */
-    void gaveUp(GroupId group, long mark, List<ExtentSlice> extents) {
+    void gaveUp(GroupId group, long mark, Choice choice) {
         clear(group);
-        givenUpBytes.add(extents.stream().mapToLong(ExtentSlice::extentLength).sum());
-        if (!Objects.equals(warned.put(group, mark), mark)) {
+        givenUpBytes.add(
+                choice.extents().stream().mapToLong(ExtentSlice::extentLength).sum());
+        if (!choice.isReplaced() && !Objects.equals(warned.put(group, mark), mark)) {
             LOG.warn(
                     "disks are nearly full, so group {} gives up deleted data that it kept for the newest backup. A restore of that backup"
                             + " may lose objects that were deleted or overwritten since: make a new backup",

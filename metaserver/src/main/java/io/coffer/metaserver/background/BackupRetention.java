@@ -7,8 +7,12 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The bounds within which deleted and replaced data are kept for a restore of the newest backup.
@@ -32,22 +36,33 @@ public record BackupRetention(Duration keepDeleted, int minFreePercent) {
     }
 
     /**
-     * Whether some kind of volume has a nearly full member in each of its volumes. One full disk is no shortage while writes can avoid it.
+     * The nearly full disks of each kind of volume that has such a disk in all its volumes. One full disk is no shortage while writes can avoid it.
      *
      * @param isUnneeded tests for volumes that get no new extents
      * @param freed bytes that were deleted on each disk, and that the map may not show yet
      */
-    boolean isShortOfSpace(ClusterMap map, Predicate<Volume> isUnneeded, Map<DiskId, Long> freed) {
-        Map<String, Boolean> hasRoom = new HashMap<>();
+    Set<DiskId> shortDisks(ClusterMap map, Predicate<Volume> isUnneeded, Map<DiskId, Long> freed) {
+        Set<String> kindsWithRoom = new HashSet<>();
+        Map<String, Set<DiskId>> nearlyFull = new HashMap<>();
         for (Volume volume : map.volumes().values()) {
-            if (volume.state() == Volume.State.OPEN && !isUnneeded.test(volume)) {
-                hasRoom.merge(
-                        volume.policy(),
-                        volume.members().stream().noneMatch(member -> isNearlyFull(map, member, freed)),
-                        Boolean::logicalOr);
+            if (volume.state() == Volume.State.OPEN
+                    && !isUnneeded.test(volume)
+                    && !kindsWithRoom.contains(volume.policy())) {
+                List<DiskId> disks = volume.members().stream()
+                        .filter(member -> isNearlyFull(map, member, freed))
+                        .map(Member::disk)
+                        .toList();
+                if (disks.isEmpty()) {
+                    kindsWithRoom.add(volume.policy());
+                    nearlyFull.remove(volume.policy());
+                } else {
+                    nearlyFull
+                            .computeIfAbsent(volume.policy(), _ -> new HashSet<>())
+                            .addAll(disks);
+                }
             }
         }
-        return hasRoom.containsValue(false);
+        return nearlyFull.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
     }
 
     /**

@@ -117,21 +117,27 @@ final class Reclaimer implements Step, Measured {
         int limit = extentsPerStep;
         OptionalLong mark = hold.mark(group, now);
         List<ExtentSlice> due = due(group, mark.isPresent() ? Math.min(now, mark.getAsLong() - 1) : now);
+        SharedExtents.KeptFrom keptElsewhere = other -> hold.mark(other, now).orElse(Long.MAX_VALUE);
         if (!due.isEmpty()) {
             // A backup that has begun since the first look may name these extents. One that begins later can't.
             if (!hold.mark(group, now).equals(mark)) {
                 return Progress.MORE;
             }
-            deleteUnshared(group, due, other -> hold.mark(other, now).orElse(Long.MAX_VALUE));
+            deleteUnshared(group, due, keptElsewhere);
         } else if (mark.isPresent()) {
-            List<ExtentSlice> kept = due(group, now);
-            due = kept.isEmpty() ? kept : hold.toGiveUp(kept, readMap(), policies.get(), clock.millis());
-            if (due.isEmpty()) {
+            BackupHold.Choice choice = calls.ask(group, new ReclaimQuery.DueExtents(now, 1))
+                            .extents()
+                            .isEmpty()
+                    ? BackupHold.Choice.NOTHING
+                    : hold.toGiveUp(group, mark.getAsLong(), limit, readMap(), policies.get(), clock.millis());
+            if (choice.extents().isEmpty()) {
                 hold.count(group, mark.getAsLong());
                 return Progress.DONE;
             }
-            deleteUnshared(group, due, SharedExtents.NOTHING_KEPT);
-            hold.gaveUp(group, mark.getAsLong(), due);
+            // A pack that is replaced here may hold the deleted objects of another group.
+            deleteUnshared(group, choice.extents(), choice.isReplaced() ? keptElsewhere : SharedExtents.NOTHING_KEPT);
+            hold.gaveUp(group, mark.getAsLong(), choice);
+            return Progress.MORE;
         }
         if (mark.isEmpty()) {
             hold.clear(group);

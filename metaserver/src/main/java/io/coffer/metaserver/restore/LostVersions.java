@@ -41,23 +41,41 @@ public final class LostVersions {
      */
     public record Lost(String bucket, String key, String version) {}
 
-    /** Goes through all versions. Returns how many there are, lost ones included. */
-    public long find(Consumer<Lost> lost) {
+    /**
+     * @param versions all of them, lost ones included
+     * @param tiered those that are not lost on the disks, but have bytes in remote tiers, which a restore does not reach
+     */
+    public record Totals(long versions, long tiered) {}
+
+    /** The worst place of some bytes. */
+    private enum Place {
+        DISKS,
+        TIER,
+        NOWHERE;
+
+        Place and(Place other) {
+            return compareTo(other) < 0 ? other : this;
+        }
+    }
+
+    /** Goes through all versions. */
+    public Totals find(Consumer<Lost> lost) {
         AtomicLong versions = new AtomicLong();
+        AtomicLong tiered = new AtomicLong();
         metadata.eachGroup(RestoreProgress.Stage.LOSSES, List.of(ObjectRows.OBJECTS, ObjectRows.VERSIONS), store -> {
             try (Snapshot rows = store.snapshot()) {
-                versions.addAndGet(
-                        findLost(rows, ObjectRows.OBJECTS, lost) + findLost(rows, ObjectRows.VERSIONS, lost));
+                versions.addAndGet(findLost(rows, ObjectRows.OBJECTS, lost, tiered)
+                        + findLost(rows, ObjectRows.VERSIONS, lost, tiered));
             }
         });
-        return versions.get();
+        return new Totals(versions.get(), tiered.get());
     }
 
     private synchronized void report(Consumer<Lost> lost, Lost version) {
         lost.accept(version);
     }
 
-    private long findLost(Snapshot rows, Table<StoredVersion> table, Consumer<Lost> lost) {
+    private long findLost(Snapshot rows, Table<StoredVersion> table, Consumer<Lost> lost, AtomicLong tiered) {
         boolean current = table.equals(ObjectRows.OBJECTS);
         long versions = 0;
         try (Rows<StoredVersion> found = rows.scan(table, new byte[0], null)) {
@@ -67,7 +85,10 @@ public final class LostVersions {
                 }
                 StoredVersion version = found.value();
                 versions += version.deleteMarker() ? 0 : 1;
-                if (!isThere(rows, version.content())) {
+                Place place = placeOf(rows, version.content());
+                if (place == Place.TIER) {
+                    tiered.incrementAndGet();
+                } else if (place == Place.NOWHERE) {
                     byte[] row = found.key();
                     report(
                             lost,
@@ -81,42 +102,39 @@ public final class LostVersions {
         return versions;
     }
 
-    private boolean isThere(Reader rows, Content content) {
-        return switch (content) {
+    private Place placeOf(Reader rows, Content content) {
+        Place place = Place.DISKS;
+        switch (content) {
             case Content.Runs(List<StoredRun> runs) -> {
                 for (StoredRun run : runs) {
-                    if (run instanceof StoredRun.InExtent(ExtentSlice slice)
-                            && !isThere(Forwards.resolve(rows, slice))) {
-                        yield false;
+                    if (run instanceof StoredRun.InExtent(ExtentSlice slice)) {
+                        place = place.and(placeOf(Forwards.resolve(rows, slice)));
                     }
                 }
-                yield true;
             }
             case Content.Assembly assembly -> {
                 try (Rows<StoredPart> parts =
                         rows.scanPrefix(ContentRows.PARTS, ContentRows.assembly(assembly.upload()))) {
                     for (; parts.valid(); parts.next()) {
-                        if (!isThere(rows, parts.value().content())) {
-                            yield false;
-                        }
+                        place = place.and(placeOf(rows, parts.value().content()));
                     }
                 }
-                yield true;
             }
             case Content.Chain chain -> {
                 try (Rows<StoredPiece> pieces = rows.scanPrefix(ContentRows.PIECES, Keys.number(chain.id()))) {
                     for (; pieces.valid() && pieces.value().offset() < chain.length(); pieces.next()) {
-                        if (!isThere(rows, pieces.value().content())) {
-                            yield false;
-                        }
+                        place = place.and(placeOf(rows, pieces.value().content()));
                     }
                 }
-                yield true;
             }
-        };
+        }
+        return place;
     }
 
-    private boolean isThere(ExtentSlice slice) {
-        return slice.volume().isTier() || disks.spareChunks(map.volumes().get(slice.volume()), slice.extent()) >= 0;
+    private Place placeOf(ExtentSlice slice) {
+        if (slice.volume().isTier()) {
+            return Place.TIER;
+        }
+        return disks.spareChunks(map.volumes().get(slice.volume()), slice.extent()) >= 0 ? Place.DISKS : Place.NOWHERE;
     }
 }

@@ -13,20 +13,36 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.id.VersionId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.cluster.BackupMarks;
+import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.Packing;
 import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.common.metadata.rewrite.FindRuns;
+import io.coffer.common.metadata.rewrite.FoundRun;
+import io.coffer.common.metadata.rewrite.RewriteCommand;
+import io.coffer.common.metadata.rewrite.RunReplacement;
+import io.coffer.common.metadata.tier.ClassChange;
+import io.coffer.common.metadata.tier.ClassMark;
+import io.coffer.common.metadata.tier.TierCommand;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +50,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,6 +62,8 @@ final class BackupHoldTest {
     private static final DiskId SECOND = new DiskId(new UUID(2, 2));
     private static final GroupId ONE = new GroupId(1);
 
+    private static final GroupId TWO = new GroupId(2);
+
     private static final Volume VOLUME = volume(1, FIRST);
     private static final Duration GRACE = io.coffer.metaserver.state.StateLimits.RETIRE_GRACE;
     private static final int LENGTH = 100;
@@ -52,7 +71,7 @@ final class BackupHoldTest {
     private final ManualTime time = new ManualTime(1_800_000_000_000L);
 
     @AutoClose
-    private final MemoryCluster cluster = new MemoryCluster(time, 1);
+    private final MemoryCluster cluster = new MemoryCluster(time, 2);
 
     private final MemoryMetadata metadata = cluster.metadata;
     private final Calls calls = cluster.calls();
@@ -230,6 +249,159 @@ final class BackupHoldTest {
         assertThat(stored()).hasSameElementsAs(extents.subList(3, 6));
         pass(Limits.FREED_SPACE_REPORTED);
         assertThat(stored()).as("writes have taken the space").hasSameElementsAs(extents.subList(4, 6));
+    }
+
+    private ExtentSlice extent(GroupId group, Volume volume) {
+        ExtentId extent = ExtentId.create(metadata.birthMillis(time.millis()), random);
+        cluster.write(volume, extent);
+        return new ExtentSlice(extent, volume.id(), group, LENGTH, 0, LENGTH);
+    }
+
+    private ExtentSlice put(GroupId group, String key, Volume volume) {
+        ExtentSlice slice = extent(group, volume);
+        metadata.tell(
+                group,
+                TestGroup.put(
+                        key, LENGTH, new Payload.Extents(List.of(slice)), WriteCondition.NONE, Versioning.UNVERSIONED));
+        return slice;
+    }
+
+    /** Replaces an object with an inline one. */
+    private void discard(String key) {
+        metadata.tell(ONE, TestGroup.put(key, "x"));
+        time.advance(Duration.ofSeconds(1));
+    }
+
+    /** Moves the runs of some keys with one command. */
+    private void move(GroupId group, Map<String, ExtentSlice> successors) {
+        List<RunReplacement> replacements = new ArrayList<>();
+        successors.forEach((key, successor) -> {
+            FoundRun run = metadata.ask(
+                            group,
+                            new FindRuns(TestGroup.PARTITION, key, ByteBuffer.allocate(0), Long.MAX_VALUE, false, 1))
+                    .runs()
+                    .getFirst();
+            replacements.add(new RunReplacement(run.position(), RunReplacement.fingerprint(run.stored()), successor));
+        });
+        assertThat(metadata.tell(group, new RewriteCommand.ReplaceRuns(TestGroup.PARTITION, true, replacements))
+                        .count())
+                .isEqualTo(successors.size());
+    }
+
+    private ExtentSlice copyOf(ExtentSlice slice, VolumeId volume) {
+        ExtentId id = new ExtentId(
+                ExtentId.create(metadata.birthMillis(time.millis()), random).high(), slice.origin());
+        return new ExtentSlice(id, volume, slice.owner(), LENGTH, 0, LENGTH);
+    }
+
+    /** Puts the objects NAME0 and NAME1 into one pack, and returns their slices. */
+    private List<ExtentSlice> pack(String name) {
+        ExtentId pack = extent(ONE, VOLUME).extent();
+        List<ExtentSlice> slices = IntStream.range(0, 2)
+                .mapToObj(i -> new ExtentSlice(
+                        pack,
+                        VOLUME.id(),
+                        ONE,
+                        LENGTH,
+                        0,
+                        LENGTH,
+                        Seal.NONE,
+                        null,
+                        0,
+                        new Packing(
+                                3 * LENGTH,
+                                (i + 1) * LENGTH,
+                                put(ONE, name + i, VOLUME).origin())))
+                .toList();
+        move(ONE, Map.of(name + 0, slices.get(0), name + 1, slices.get(1)));
+        return slices;
+    }
+
+    /** Makes the first disk short by less than one extent. */
+    private void giveUpOne() throws Exception {
+        time.advance(Limits.FREED_SPACE_REPORTED);
+        cluster.report(FIRST, Disk.State.HEALTHY, 50);
+        reclaim();
+    }
+
+    @Test
+    void aShortageCostsNothingInATierOrOnOtherDisks() throws Exception {
+        Volume elsewhere = new Volume(
+                new VolumeId(2), 1, "replica-2", VOLUME.scheme(), Volume.State.OPEN, List.of(new Member(NODE, SECOND)));
+        metadata.given().volume(elsewhere);
+        ExtentSlice tiered = put(ONE, "tiered", VOLUME);
+        ClassMark cold = new ClassMark(VolumeId.ofTier(1).value(), false);
+        VersionId version = metadata.ask(
+                        ONE,
+                        new ObjectQuery.GetObject(TestGroup.PARTITION, "tiered", VersionSelector.LATEST, Window.NONE))
+                .version()
+                .version();
+        metadata.tell(
+                ONE,
+                new TierCommand.SetClasses(
+                        TestGroup.PARTITION, List.of(new ClassChange("tiered", version, 0, cold, "COLD"))));
+        ExtentSlice remote = copyOf(tiered, VolumeId.ofTier(1));
+        move(ONE, Map.of("tiered", remote));
+        ExtentSlice other = put(ONE, "other", elsewhere);
+        put(ONE, "here", VOLUME);
+        pass(GRACE);
+        backUp();
+        List.of("tiered", "other", "here").forEach(this::discard);
+        pass(GRACE);
+
+        giveUpOne();
+        giveUpOne();
+
+        assertThat(stored()).isEmpty();
+        assertThat(cluster.released(ONE)).containsExactlyInAnyOrder(remote.extent(), other.extent());
+        assertBytes(2 * LENGTH, LENGTH);
+    }
+
+    @Test
+    void theReplacedCopiesOfAllGroupsGoBeforeAnOlderDeletedObject() throws Exception {
+        metadata.tell(
+                TWO,
+                new PartitionCommand.OpenPartition(
+                        TestGroup.BUCKET, new Partition(TestGroup.PARTITION.partition(), "", "", TWO, 1)));
+        ExtentSlice deleted = put(ONE, "deleted", VOLUME);
+        ExtentSlice near = put(ONE, "converted", VOLUME);
+        ExtentSlice far = put(TWO, "converted", VOLUME);
+        backUp();
+        discard("deleted");
+        pass(GRACE);
+        move(ONE, Map.of("converted", copyOf(near, VOLUME.id())));
+        move(TWO, Map.of("converted", copyOf(far, VOLUME.id())));
+        pass(GRACE);
+
+        cluster.leads = ONE::equals;
+        giveUpOne();
+        giveUpOne();
+        assertThat(stored()).containsOnly(deleted.extent(), far.extent());
+
+        cluster.leads = _ -> true;
+        giveUpOne();
+        assertThat(stored()).containsOnly(deleted.extent());
+
+        giveUpOne();
+        assertThat(stored()).isEmpty();
+    }
+
+    @Test
+    void aRepackedPackCountsAsDeletedIfItHoldsAnObjectThatWasDeletedSinceTheBackup() throws Exception {
+        List<ExtentSlice> needed = pack("needed");
+        List<ExtentSlice> spare = pack("spare");
+        discard("spare0");
+        pass(GRACE);
+        backUp();
+        discard("needed0");
+        move(ONE, Map.of("needed1", copyOf(needed.get(1), VOLUME.id())));
+        pass(GRACE);
+        move(ONE, Map.of("spare1", copyOf(spare.get(1), VOLUME.id())));
+        pass(GRACE);
+
+        giveUpOne();
+
+        assertThat(stored()).containsOnly(needed.getFirst().extent());
     }
 
     @Test

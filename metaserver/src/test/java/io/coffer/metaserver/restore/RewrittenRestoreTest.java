@@ -178,6 +178,7 @@ final class RewrittenRestoreTest extends RestoreFixture {
                     .release(
                             tx,
                             new Content.Runs(List.of(new StoredRun.InExtent(sliceOf(key)))),
+                            false,
                             takenMillis + 31 * DAY);
         }
 

@@ -30,6 +30,8 @@ final class TierCommands {
                 new TierCommand.FinishMoves(List.of(new Revisit(TestGroup.BUCKET, key, 1))),
                 new TierCommand.BeginRestore(TestGroup.PARTITION, restore),
                 new TierCommand.FinishRestore(TestGroup.PARTITION, restore),
+                new TierCommand.BeginRestore(TestGroup.PARTITION, restore, true),
+                new TierCommand.KeepCopy(extent.extent(), group.extent(extent.length()), tomorrow, extent.extent()),
                 new TierCommand.KeepCopy(extent.extent(), group.extent(extent.length()), tomorrow));
     }
 }

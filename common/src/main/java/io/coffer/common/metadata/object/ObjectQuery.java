@@ -18,16 +18,23 @@ public sealed interface ObjectQuery<R extends Reply> extends BucketGroupQuery<R>
      * A version, and the runs of its bytes in a window.
      *
      * <p>NO_SUCH_KEY, NO_SUCH_VERSION. A delete marker is answered, with no runs.
+     *
+     * @param skipCopies whether runs in remote tiers are given as they are, even if a restore has made local copies
      */
-    record GetObject(PartitionRef partition, String key, VersionSelector version, Window window)
+    record GetObject(PartitionRef partition, String key, VersionSelector version, Window window, boolean skipCopies)
             implements ObjectQuery<ObjectReply> {
+        public GetObject(PartitionRef partition, String key, VersionSelector version, Window window) {
+            this(partition, key, version, window, false);
+        }
+
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
             envelope.getGetObjectBuilder()
                     .setPartition(partition.toMessage())
                     .setKey(key)
                     .setVersion(version.toMessage())
-                    .setWindow(window.toMessage());
+                    .setWindow(window.toMessage())
+                    .setSkipCopies(skipCopies);
         }
 
         public static GetObject fromMessage(QueryMessages.GetObject m) {
@@ -35,16 +42,23 @@ public sealed interface ObjectQuery<R extends Reply> extends BucketGroupQuery<R>
                     PartitionRef.fromMessage(m.getPartition()),
                     m.getKey(),
                     VersionSelector.fromMessage(m.getVersion()),
-                    Window.fromMessage(m.getWindow()));
+                    Window.fromMessage(m.getWindow()),
+                    m.getSkipCopies());
         }
     }
 
     /**
      * Further runs of a version that {@link GetObject} answered. It works for a while after the version was deleted, so that a
      * download in progress finishes. NO_SUCH_KEY once it is gone.
+     *
+     * @param skipCopies as in {@link GetObject}
      */
-    record ReadRuns(PartitionRef partition, String key, VersionId version, long offset, long length)
+    record ReadRuns(PartitionRef partition, String key, VersionId version, long offset, long length, boolean skipCopies)
             implements ObjectQuery<RunsReply> {
+        public ReadRuns(PartitionRef partition, String key, VersionId version, long offset, long length) {
+            this(partition, key, version, offset, length, false);
+        }
+
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
             envelope.getReadRunsBuilder()
@@ -52,7 +66,8 @@ public sealed interface ObjectQuery<R extends Reply> extends BucketGroupQuery<R>
                     .setKey(key)
                     .setVersion(version.sequence())
                     .setOffset(offset)
-                    .setLength(length);
+                    .setLength(length)
+                    .setSkipCopies(skipCopies);
         }
 
         public static ReadRuns fromMessage(QueryMessages.ReadRuns m) {
@@ -61,7 +76,8 @@ public sealed interface ObjectQuery<R extends Reply> extends BucketGroupQuery<R>
                     m.getKey(),
                     new VersionId(m.getVersion()),
                     m.getOffset(),
-                    m.getLength());
+                    m.getLength(),
+                    m.getSkipCopies());
         }
     }
 

@@ -44,6 +44,35 @@ public sealed interface ReclaimQuery<R extends Reply> extends BucketGroupQuery<R
         }
     }
 
+    /**
+     * Searches the due extents that are kept for a backup for those in certain volumes, oldest first. A long queue is searched in parts.
+     *
+     * @param markMillis the backup's mark, from which extents are kept
+     * @param fromMillis the due time at which the search goes on
+     * @param onlyReplaced whether to find only extents that a restore can do without, because it finds later copies of their bytes
+     */
+    record FindKept(long markMillis, long fromMillis, List<VolumeId> volumes, boolean onlyReplaced, int limit)
+            implements ReclaimQuery<KeptReply> {
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            envelope.getFindKeptBuilder()
+                    .setMarkMillis(markMillis)
+                    .setFromMillis(fromMillis)
+                    .addAllVolumes(Messages.map(volumes, VolumeId::value))
+                    .setOnlyReplaced(onlyReplaced)
+                    .setLimit(limit);
+        }
+
+        public static FindKept fromMessage(ReclaimMessages.FindKept m) {
+            return new FindKept(
+                    m.getMarkMillis(),
+                    m.getFromMillis(),
+                    Messages.map(m.getVolumesList(), VolumeId::new),
+                    m.getOnlyReplaced(),
+                    m.getLimit());
+        }
+    }
+
     /** Reads the queue's clock, and adds up the extents that came due between {@code fromMillis} and that time. A long stretch is answered in parts. */
     record MeasureQueue(long fromMillis) implements ReclaimQuery<QueueReply> {
         /** Reads only the clock. */

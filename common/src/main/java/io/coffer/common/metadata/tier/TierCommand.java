@@ -79,19 +79,29 @@ public sealed interface TierCommand<R extends Reply> extends BucketGroupCommand<
     /**
      * Orders a restore, and returns the one that the version already had, if any. A complete one gets the new expiry at once, and one in
      * progress stays as it is. The refusal is NO_SUCH_VERSION.
+     *
+     * @param repair whether a complete restore is only queued again as it is, so that its lost copies are replaced. No new one begins then
      */
-    record BeginRestore(PartitionRef partition, VersionRestore restore) implements TierCommand<RestoresReply> {
+    record BeginRestore(PartitionRef partition, VersionRestore restore, boolean repair)
+            implements TierCommand<RestoresReply> {
+
+        public BeginRestore(PartitionRef partition, VersionRestore restore) {
+            this(partition, restore, false);
+        }
 
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
             envelope.getBeginRestoreBuilder()
                     .setPartition(partition.toMessage())
-                    .setRestore(restore.toMessage());
+                    .setRestore(restore.toMessage())
+                    .setRepair(repair);
         }
 
         public static BeginRestore fromMessage(TierMessages.ChangeRestore m) {
             return new BeginRestore(
-                    PartitionRef.fromMessage(m.getPartition()), VersionRestore.fromMessage(m.getRestore()));
+                    PartitionRef.fromMessage(m.getPartition()),
+                    VersionRestore.fromMessage(m.getRestore()),
+                    m.getRepair());
         }
     }
 
@@ -123,9 +133,17 @@ public sealed interface TierCommand<R extends Reply> extends BucketGroupCommand<
      * needed. It is refused with EXTENT_TOO_OLD and NO_SUCH_VOLUME as a commit is.
      *
      * @param copy a new extent; null to prolong the copy that exists
+     * @param lost an unreadable copy that the new one replaces
      */
-    record KeepCopy(ExtentId remote, @Nullable ExtentSlice copy, long expiresMillis)
-            implements TierCommand<CountReply> {
+    record KeepCopy(
+            ExtentId remote,
+            @Nullable ExtentSlice copy,
+            long expiresMillis,
+            @Nullable ExtentId lost) implements TierCommand<CountReply> {
+
+        public KeepCopy(ExtentId remote, @Nullable ExtentSlice copy, long expiresMillis) {
+            this(remote, copy, expiresMillis, null);
+        }
 
         public TierMessages.KeepCopy toMessage() {
             TierMessages.KeepCopy.Builder m = TierMessages.KeepCopy.newBuilder()
@@ -133,6 +151,9 @@ public sealed interface TierCommand<R extends Reply> extends BucketGroupCommand<
                     .setExpiresMillis(expiresMillis);
             if (copy != null) {
                 m.setCopy(copy.toMessage());
+            }
+            if (lost != null) {
+                m.setLost(IdCodec.encode(lost));
             }
             return m.build();
         }
@@ -146,7 +167,8 @@ public sealed interface TierCommand<R extends Reply> extends BucketGroupCommand<
             return new KeepCopy(
                     IdCodec.extent(m.getRemote()),
                     m.hasCopy() ? ExtentSlice.fromMessage(m.getCopy()) : null,
-                    m.getExpiresMillis());
+                    m.getExpiresMillis(),
+                    m.hasLost() ? IdCodec.extent(m.getLost()) : null);
         }
     }
 }

@@ -1,9 +1,14 @@
 package io.coffer.common.metadata.tier;
 
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.BucketId;
+import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VersionId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.BucketGroupQuery;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.RunsReply;
 import io.coffer.common.metadata.rewrite.ListRevisits;
 import io.coffer.common.metadata.rewrite.RevisitsReply;
 import io.coffer.proto.metadata.QueryMessages;
@@ -64,6 +69,36 @@ public sealed interface TierQuery<R extends Reply> extends BucketGroupQuery<R> {
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
             envelope.getGetTierUsageBuilder().setTier(tier);
+        }
+    }
+
+    /** The place from which the bytes of a remote extent are read: its restored copy, or else itself. It needs cluster version 7. */
+    record GetCopy(ExtentSlice remote) implements TierQuery<RunsReply> {
+
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            envelope.getGetCopyBuilder().setRemote(remote.toMessage());
+        }
+
+        public static GetCopy fromMessage(TierMessages.GetCopy m) {
+            return new GetCopy(ExtentSlice.fromMessage(m.getRemote()));
+        }
+    }
+
+    /** A page of the extents that the group uses in a remote tier. It needs cluster version 7. */
+    record ListTierExtents(VolumeId tier, @Nullable ExtentId after) implements TierQuery<TierExtents> {
+
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            TierMessages.ListTierExtents.Builder m =
+                    envelope.getListTierExtentsBuilder().setTier(tier.value());
+            if (after != null) {
+                m.setAfter(IdCodec.encode(after));
+            }
+        }
+
+        public static ListTierExtents fromMessage(TierMessages.ListTierExtents m) {
+            return new ListTierExtents(new VolumeId(m.getTier()), m.hasAfter() ? IdCodec.extent(m.getAfter()) : null);
         }
     }
 }

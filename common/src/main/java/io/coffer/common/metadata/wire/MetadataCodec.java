@@ -78,6 +78,7 @@ import io.coffer.common.metadata.rate.RateLimitsReply;
 import io.coffer.common.metadata.rate.RateQuery;
 import io.coffer.common.metadata.rate.SetRates;
 import io.coffer.common.metadata.reclaim.ExtentsReply;
+import io.coffer.common.metadata.reclaim.KeptReply;
 import io.coffer.common.metadata.reclaim.QueueReply;
 import io.coffer.common.metadata.reclaim.ReclaimBacklog;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
@@ -114,6 +115,7 @@ import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.standin.StandInsReply;
 import io.coffer.common.metadata.tier.RestoresReply;
 import io.coffer.common.metadata.tier.TierCommand;
+import io.coffer.common.metadata.tier.TierExtents;
 import io.coffer.common.metadata.tier.TierQuery;
 import io.coffer.common.metadata.tier.TierUsage;
 import io.coffer.common.metadata.upload.PartReply;
@@ -332,6 +334,7 @@ public final class MetadataCodec {
             case LIST_POSTPONED -> ReclaimQuery.ListPostponed.fromMessage(m.getListPostponed());
             case GET_RECLAIM_BACKLOG -> new ReclaimQuery.GetReclaimBacklog();
             case LIST_EXTENTS -> ReclaimQuery.ListExtents.fromMessage(m.getListExtents());
+            case FIND_KEPT -> ReclaimQuery.FindKept.fromMessage(m.getFindKept());
             case FIND_USED_VOLUMES -> ReclaimQuery.FindUsedVolumes.fromMessage(m.getFindUsedVolumes());
             case DUE_EXTENTS -> ReclaimQuery.DueExtents.fromMessage(m.getDueExtents());
             case GET_ENTITIES -> IdentityQuery.GetEntities.fromMessage(m.getGetEntities());
@@ -360,6 +363,8 @@ public final class MetadataCodec {
             case LIST_MOVES -> new TierQuery.ListMoves(ListRevisits.fromMessage(m.getListMoves()));
             case LIST_RESTORES -> TierQuery.ListRestores.fromMessage(m.getListRestores());
             case GET_RESTORE -> TierQuery.GetRestore.fromMessage(m.getGetRestore());
+            case LIST_TIER_EXTENTS -> TierQuery.ListTierExtents.fromMessage(m.getListTierExtents());
+            case GET_COPY -> TierQuery.GetCopy.fromMessage(m.getGetCopy());
             case GET_TIER_USAGE ->
                 new TierQuery.GetTierUsage(m.getGetTierUsage().getTier());
             case FIND_RATE_LIMITS -> RateQuery.FindRateLimits.fromMessage(m.getFindRateLimits());
@@ -450,6 +455,8 @@ public final class MetadataCodec {
             case SPLIT_STATUS -> SplitStatus.fromMessage(m.getSplitStatus());
             case PARTITIONS_PAGE -> PartitionsPage.fromMessage(m.getPartitionsPage());
             case NEEDED -> NeededExtents.fromMessage(m.getNeeded());
+            case TIER_EXTENTS -> TierExtents.fromMessage(m.getTierExtents());
+            case KEPT -> KeptReply.fromMessage(m.getKept());
             case TIER_USAGE -> TierUsage.fromMessage(m.getTierUsage());
             case RATE_LIMITS -> RateLimitsReply.fromMessage(m.getRateLimits());
             case QUOTAS -> QuotasReply.fromMessage(m.getQuotas());

@@ -68,6 +68,8 @@ final class StorageClassCommand extends Noun {
                         "storedBytes",
                         "deleting",
                         "heldObjects",
+                        "unreadableObjects",
+                        "failingMoves",
                         "problem"));
     }
 
@@ -103,7 +105,10 @@ final class StorageClassCommand extends Noun {
         return tell("POST", TIERS, name, "take-over");
     }
 
-    @Command(name = "sweep", description = "Search a remote tier for orphans now.", mixinStandardHelpOptions = true)
+    @Command(
+            name = "sweep",
+            description = "Search a remote tier for orphans, and for lost and archived objects, now.",
+            mixinStandardHelpOptions = true)
     int sweep(
             @Parameters(paramLabel = "CLASS") String name,
             @Option(names = "--delete-held", description = "Delete the held objects too. This cannot be undone.")

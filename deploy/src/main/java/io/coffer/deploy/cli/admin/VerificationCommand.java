@@ -30,6 +30,10 @@ final class VerificationCommand extends Noun {
             @Option(names = "--quick", description = "Only check that each chunk exists, without reading it.")
                     boolean quick,
             @Option(
+                            names = "--read-tiers",
+                            description = "Read the objects in remote tiers in full, which the remote may charge for.")
+                    boolean readTiers,
+            @Option(
                             names = "--parallel",
                             paramLabel = "N",
                             description = "The objects that each gateway checks at once, up to 16. Default: 8")
@@ -37,7 +41,7 @@ final class VerificationCommand extends Noun {
             @Option(names = "--days", paramLabel = "N", description = "The days after which it is late. Default: 30")
                     Optional<Integer> days)
             throws AdminFailure {
-        Map<String, Object> request = VerifyCommand.request(target, quick, this::misuse);
+        Map<String, Object> request = VerifyCommand.request(target, quick, readTiers, this::misuse);
         parallel.ifPresent(number -> request.put("parallel", number));
         days.ifPresent(number -> request.put("days", number));
         send("POST", request, "verification");
@@ -60,6 +64,7 @@ final class VerificationCommand extends Noun {
         String state = status.path("state").asString("");
         VerifySummary summary = new VerifySummary(
                 status.path("quick").asBoolean(false),
+                status.path("readTiers").asBoolean(false),
                 status.path("bucket").asString("").isEmpty());
         summary.add(status);
         if (admin.printsJson()) {

@@ -26,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:Everything that was checked is healthy.",
-            "1:The verification could not be finished.",
+            "1:The verification could not be finished, or a remote tier could not be checked.",
             "2:Wrong usage.",
             "3:Some objects are degraded; all can be read.",
             "4:Some objects are lost.",
@@ -58,11 +58,16 @@ final class VerifyCommand implements Callable<Integer> {
     @Option(names = "--quick", description = "Only check that each chunk exists, without reading it.")
     private boolean quick;
 
+    @Option(
+            names = "--read-tiers",
+            description = "Read the objects in remote tiers in full, which the remote may charge for.")
+    private boolean readTiers;
+
     @Override
     public Integer call() throws AdminFailure, InterruptedException {
         Map<String, Object> request =
-                request(target, quick, problem -> new ParameterException(spec.commandLine(), problem));
-        VerifySummary summary = new VerifySummary(quick, target == null);
+                request(target, quick, readTiers, problem -> new ParameterException(spec.commandLine(), problem));
+        VerifySummary summary = new VerifySummary(quick, readTiers, target == null);
         try (AdminClient client = admin.client()) {
             JsonNode page = client.post(request, "verify");
             while (show(page, summary)) {
@@ -81,14 +86,22 @@ final class VerifyCommand implements Callable<Integer> {
     }
 
     static Map<String, Object> request(
-            @Nullable String target, boolean quick, Function<String, ParameterException> misuse) {
+            @Nullable String target, boolean quick, boolean readTiers, Function<String, ParameterException> misuse) {
         String[] parts = (target == null ? "" : target.replaceFirst("(?i)^s3://", "")).split("/", 2);
         if (target != null && parts[0].isBlank()) {
             throw misuse.apply(
                     "'" + target + "' names no bucket: give BUCKET, BUCKET/PREFIX, or nothing for everything");
         }
-        return new HashMap<>(
+        if (quick && readTiers) {
+            throw misuse.apply("give either --quick or --read-tiers");
+        }
+        Map<String, Object> request = new HashMap<>(
                 Map.of("bucket", parts[0].strip(), "prefix", parts.length > 1 ? parts[1] : "", "quick", quick));
+        // Earlier releases do not know the field.
+        if (readTiers) {
+            request.put("readTiers", true);
+        }
+        return request;
     }
 
     /** Returns whether another page follows. */

@@ -10,11 +10,13 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Adds up the pages of a verification. */
 final class VerifySummary {
+    private static final int INCOMPLETE = 1;
     private static final int DEGRADED = 3;
     private static final int LOST = 4;
     private static final int INCONSISTENT = 5;
 
     private final boolean quick;
+    private final boolean readTiers;
     private final boolean everything;
     private final Map<String, Long> counts = new LinkedHashMap<>();
 
@@ -22,8 +24,9 @@ final class VerifySummary {
     private final Map<String, ObjectNode> disks = new LinkedHashMap<>();
 
     /** @param everything whether the disks are listed too */
-    VerifySummary(boolean quick, boolean everything) {
+    VerifySummary(boolean quick, boolean readTiers, boolean everything) {
         this.quick = quick;
+        this.readTiers = readTiers;
         this.everything = everything;
     }
 
@@ -57,6 +60,9 @@ final class VerifySummary {
         if (count("inconsistent") > 0) {
             return INCONSISTENT;
         }
+        if (count("tiered") > 0) {
+            return INCOMPLETE;
+        }
         return count("degraded") > 0 ? DEGRADED : 0;
     }
 
@@ -69,8 +75,11 @@ final class VerifySummary {
     }
 
     JsonNode toJson() {
-        ObjectNode json =
-                JsonMapper.shared().createObjectNode().put("quick", quick).put("disksListed", everything);
+        ObjectNode json = JsonMapper.shared()
+                .createObjectNode()
+                .put("quick", quick)
+                .put("readTiers", readTiers)
+                .put("disksListed", everything);
         counts.forEach(json::put);
         return json;
     }
@@ -98,8 +107,16 @@ final class VerifySummary {
         if (count("vanished") > 0) {
             lines.add("Deleted or replaced while being checked: " + count("vanished") + ".");
         }
+        if (count("remoteObjects") > 0) {
+            String objects = VerifyText.count(count("remoteObjects"), "object") + " in remote tiers";
+            lines.add(
+                    readTiers
+                            ? "Read " + objects + " in full."
+                            : "Read only the end of " + objects + ": --read-tiers finds damage in the rest.");
+        }
         if (count("tiered") > 0) {
-            lines.add("Not checked: the bytes that " + count("tiered") + " of them have in remote tiers.");
+            lines.add("Not checked: the bytes that " + count("tiered")
+                    + " of them have in remote tiers, whose reads have failed. The gateway's log has the cause.");
         }
         if (count("skippedUploads") > 0) {
             lines.add("Not checked: the parts of " + VerifyText.count(count("skippedUploads"), "open upload")

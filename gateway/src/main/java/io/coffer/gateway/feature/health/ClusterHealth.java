@@ -27,6 +27,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.placement.UsableSpace;
 import io.coffer.gateway.store.tier.TierLocks;
+import io.coffer.gateway.store.tier.Tiers;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -73,6 +74,7 @@ public final class ClusterHealth implements Measured {
             CertificateInventory certificates,
             History history,
             Supplier<List<QuotaUse>> quotasAtSoftLevel,
+            Tiers tiers,
             InstantSource clock) {}
 
     /** @param findings empty if the metadata cannot be reached */
@@ -185,7 +187,8 @@ public final class ClusterHealth implements Measured {
                         UsableSpace.of(map, parts.policy()).free(),
                         parts.history().growthPerDay(),
                         now),
-                parts.quotasAtSoftLevel().get());
+                parts.quotasAtSoftLevel().get(),
+                parts.tiers().losses());
         List<Alarm> alarms = findings.alarms();
         latest = alarms;
         return new Checked(alarms, Optional.of(findings));

@@ -14,6 +14,7 @@ import io.coffer.common.repair.RepairOutlook;
 import io.coffer.gateway.feature.durability.Tolerance;
 import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.tier.TierLocks;
+import io.coffer.gateway.store.tier.TierState;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  * @param silentGroups the metadata groups that do not answer
  * @param groupSize the members that a metadata group should have if there are enough metaservers
  * @param copied whether every directory of a single-node deployment has a copy of the metadata; true in a cluster
+ * @param tierLosses by the names of storage classes
  */
 public record Findings(
         long millis,
@@ -44,7 +46,8 @@ public record Findings(
         Map<Node, JobReport> jobs,
         List<KnownCertificate> certificates,
         Capacity capacity,
-        List<QuotaUse> quotasAtSoftLevel) {
+        List<QuotaUse> quotasAtSoftLevel,
+        Map<String, TierState.Losses> tierLosses) {
     /** The most urgent come first. */
     public List<Alarm> alarms() {
         return Stream.of(

@@ -11,11 +11,12 @@ import io.coffer.common.metadata.quota.Quota;
 import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.tier.TierLocks;
+import io.coffer.gateway.store.tier.TierState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The alarms about backups, orphans, quotas, certificates, jobs and upgrades. */
+/** The alarms about backups, orphans, tiers, quotas, certificates, jobs and upgrades. */
 final class UpkeepAlarms {
     private final Findings found;
     private final List<Alarm> alarms = new ArrayList<>();
@@ -29,6 +30,7 @@ final class UpkeepAlarms {
         rules.backups();
         rules.orphans();
         found.tierLocks().stream().filter(TierLocks::exposes).forEach(rules::exposedLocks);
+        found.tierLosses().forEach(rules::tier);
         found.quotasAtSoftLevel().forEach(rules::quota);
         found.certificates().forEach(rules::certificate);
         found.jobs().forEach(rules::jobs);
@@ -72,6 +74,15 @@ final class UpkeepAlarms {
                                         Wording.count(locks.versions(), "locked version"),
                                         String.join(", ", locks.examples())),
                         "Recall the class, or give its bucket Object Lock, name it in the setting locks.tiers and take the tier over."));
+    }
+
+    private void tier(String name, TierState.Losses losses) {
+        alarms.add(AlarmKind.TIER_OBJECTS_UNREADABLE.of(
+                "storage class " + name,
+                "The last sweep has found %d lost and %d archived objects at the remote."
+                        .formatted(losses.lost(), losses.archived()),
+                "Bring them back at the remote, or delete the versions that 'coffer admin verify --quick' names. Then run 'coffer admin tier sweep "
+                        + name + "'."));
     }
 
     /** Customers cannot raise alarms for the operators, so only the quotas that an operator has set count. */

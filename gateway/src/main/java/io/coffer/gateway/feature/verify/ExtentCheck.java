@@ -47,14 +47,18 @@ final class ExtentCheck {
         synchronized (proven.lockOf(cursor.run(), slice.extent())) {
             health = proven.find(cursor.run(), slice.extent());
             if (health == null) {
-                health = prove(slice);
-                if (!lookups.isCounted(slice.extent(), group, disks.map())) {
-                    health = health.contradicted("no bucket group counts the extent, so its chunks pass for orphans");
-                }
+                health = counted(prove(slice), slice, group);
                 proven.keep(cursor.run(), slice.extent(), health);
             }
         }
         return health.verdict() == Verdict.LOST && survivesItsPack(slice) ? health.survived() : health;
+    }
+
+    /** The same health, or a contradiction if no group counts the extent. */
+    ExtentHealth counted(ExtentHealth health, ExtentSlice slice, GroupId group) throws RequestException {
+        return lookups.isCounted(slice.extent(), group, disks.map())
+                ? health
+                : health.contradicted("no bucket group counts the extent, so its chunks pass for orphans");
     }
 
     private boolean survivesItsPack(ExtentSlice slice) {

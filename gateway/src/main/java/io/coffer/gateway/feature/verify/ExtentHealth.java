@@ -8,7 +8,7 @@ import java.util.Objects;
  * The verdict on one extent, with its reasons.
  *
  * @param spare how many more chunks may be lost; negative if that many are lacking to read it
- * @param mayReturn whether a lost extent could be read if the disks that gave no answer still have their chunks
+ * @param mayReturn whether a lost extent could be read if the disks that gave no answer still have their chunks, or if the remote restores it
  * @param problem what is wrong apart from single chunks; empty if nothing is
  */
 public record ExtentHealth(
@@ -38,6 +38,11 @@ public record ExtentHealth(
     ExtentHealth survived() {
         String advice = "its pack has too few chunks to be rebuilt, but the object is still readable";
         return new ExtentHealth(Verdict.DEGRADED, extentId, volumeId, scheme, 0, false, advice, chunks);
+    }
+
+    /** The same remote extent, which can be read from only one of its tier and its restored copy, or whose copy has these faults. */
+    ExtentHealth degraded(String how, List<ChunkFault> ofCopy) {
+        return new ExtentHealth(Verdict.DEGRADED, extentId, volumeId, scheme, 0, false, how, ofCopy);
     }
 
     /** The same extent with a contradiction. One that is lost stays lost. */

@@ -36,6 +36,21 @@ final class Lookups {
 
     /** The runs of a subject as they are now, or the first of them. Empty if it is gone or ends before {@code offset}. */
     List<DataRun> runs(Bucket bucket, Subject subject, long offset, long length) throws RequestException {
+        return runs(bucket, subject, offset, length, true);
+    }
+
+    /** The restored copy of the remote extent in which the subject's byte at {@code offset} lies. */
+    Optional<ExtentSlice> copy(Bucket bucket, Subject subject, long offset) throws RequestException {
+        List<DataRun> runs = runs(bucket, subject, offset, 1, false);
+        return !runs.isEmpty()
+                        && runs.getFirst() instanceof DataRun.ExtentRun(ExtentSlice slice)
+                        && !slice.volume().isTier()
+                ? Optional.of(slice)
+                : Optional.empty();
+    }
+
+    private List<DataRun> runs(Bucket bucket, Subject subject, long offset, long length, boolean skipCopies)
+            throws RequestException {
         String key = subject.key();
         UploadId upload = subject.upload();
         try {
@@ -51,7 +66,7 @@ final class Lookups {
                     ? VersionSelector.NULL
                     : new VersionSelector.Exact(Objects.requireNonNull(subject.version()));
             Window window = new Window.Range(offset, length);
-            return metadata.query(bucket, key, at -> new ObjectQuery.GetObject(at, key, version, window))
+            return metadata.query(bucket, key, at -> new ObjectQuery.GetObject(at, key, version, window, skipCopies))
                     .runs();
         } catch (RefusedException e) {
             return switch (e.refusal()) {

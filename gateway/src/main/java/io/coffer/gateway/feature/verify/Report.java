@@ -18,7 +18,7 @@ public final class Report {
         DEGRADED,
         INCONSISTENT,
         LOST,
-        /** Versions and parts without damage that have bytes in a remote tier, which is not read. */
+        /** Versions and parts without damage that have bytes in a remote tier that could not be checked. */
         TIERED,
         /** Versions and parts that were deleted before they had a verdict. */
         VANISHED,
@@ -29,7 +29,9 @@ public final class Report {
         /** Bytes that were read from disks. */
         READ_BYTES,
         /** Chunks on disks that were compared with the metadata. */
-        LISTED_CHUNKS
+        LISTED_CHUNKS,
+        /** Objects in remote tiers that were checked. */
+        REMOTE_OBJECTS
     }
 
     /** A version or part that is not whole. */
@@ -69,7 +71,7 @@ public final class Report {
         disks.add(finding);
     }
 
-    /** Records a verdict. A subject without damage is whole, unless it has bytes in a remote tier. */
+    /** Records a verdict. A subject without damage is whole, unless a remote tier has left some of its bytes unchecked. */
     void judge(String bucket, Subject subject, @Nullable Damage damage, boolean isTiered) {
         add(subject.upload() == null ? Count.VERSIONS : Count.PARTS, 1);
         add(

@@ -32,6 +32,7 @@ final class SharePage {
     private final Lookups lookups;
     private final Supplier<Disks> disks;
     private final ProvenExtents proven;
+    private final RemoteExtentCheck remotes;
     private final Allowance allowance;
     private final Verification run;
     private final int share;
@@ -45,6 +46,7 @@ final class SharePage {
             MetadataService metadata,
             Supplier<Disks> disks,
             ProvenExtents proven,
+            RemoteExtentCheck remotes,
             Allowance allowance,
             Verification run,
             int share,
@@ -53,6 +55,7 @@ final class SharePage {
         this.lookups = new Lookups(metadata);
         this.disks = disks;
         this.proven = proven;
+        this.remotes = remotes;
         this.allowance = allowance;
         this.run = run;
         this.share = share;
@@ -71,8 +74,9 @@ final class SharePage {
 
     private void work(Report report) throws RequestException {
         Disks own = disks.get();
-        SubjectCheck subjects = new SubjectCheck(
-                lookups, new ExtentCheck(lookups, own, proven, run.start(), report), allowance, report);
+        ExtentCheck extents = new ExtentCheck(lookups, own, proven, run.start(), report);
+        SubjectCheck subjects =
+                new SubjectCheck(lookups, extents, remotes.page(run.start(), extents, report), allowance, report);
         DiskWalk diskWalk = new DiskWalk(lookups, own, metadata.idClock().millis(), report);
         for (Cursor task = take(diskWalk, report); task != null; task = take(diskWalk, report)) {
             InBucket inBucket = task.inBucket();

@@ -67,6 +67,13 @@ record ShareState(
                 truncated || keptObjects.size() < affected.size() || keptDisks.size() < byDisk.size());
     }
 
+    /** The gateways of earlier releases cannot read a state with a count that they do not know. */
+    ShareState without(Report.Count count) {
+        Map<Report.Count, Long> known = new TreeMap<>(counts);
+        known.remove(count);
+        return new ShareState(run, next, begun, known, objects, disks, truncated);
+    }
+
     private static Report.DiskFinding sum(Report.DiskFinding one, Report.DiskFinding more) {
         return new Report.DiskFinding(
                 one.kind(),

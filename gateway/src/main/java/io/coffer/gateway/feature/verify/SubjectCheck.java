@@ -16,12 +16,15 @@ import org.jspecify.annotations.Nullable;
 final class SubjectCheck implements BucketWalk.Visitor {
     private final Lookups lookups;
     private final ExtentCheck extents;
+    private final RemoteExtentCheck.Page remotes;
     private final Allowance allowance;
     private final Report report;
 
-    SubjectCheck(Lookups lookups, ExtentCheck extents, Allowance allowance, Report report) {
+    SubjectCheck(
+            Lookups lookups, ExtentCheck extents, RemoteExtentCheck.Page remotes, Allowance allowance, Report report) {
         this.lookups = lookups;
         this.extents = extents;
+        this.remotes = remotes;
         this.allowance = allowance;
         this.report = report;
     }
@@ -62,15 +65,18 @@ final class SubjectCheck implements BucketWalk.Visitor {
         Boolean tiered = from.tiered();
         for (DataRun run : runs) {
             allowance.step();
-            boolean isRemote = run instanceof DataRun.ExtentRun(ExtentSlice slice)
-                    && slice.volume().isTier();
-            if (isRemote) {
-                tiered = true;
-            } else if (run instanceof DataRun.ExtentRun(ExtentSlice slice)) {
-                ExtentHealth health = extents.check(
-                        slice,
-                        MetadataService.partitionOf(bucket, subject.key()).group());
-                if (health.verdict() != Verdict.WHOLE) {
+            boolean isChecked = true;
+            if (run instanceof DataRun.ExtentRun(ExtentSlice slice)) {
+                ExtentHealth health = slice.volume().isTier()
+                        ? remotes.check(bucket, subject, offset, slice)
+                        : extents.check(
+                                slice,
+                                MetadataService.partitionOf(bucket, subject.key())
+                                        .group());
+                if (health == null) {
+                    isChecked = false;
+                    tiered = true;
+                } else if (health.verdict() != Verdict.WHOLE) {
                     if (!lookups.isIn(bucket, subject, offset, health.extentId())) {
                         break;
                     }
@@ -80,7 +86,7 @@ final class SubjectCheck implements BucketWalk.Visitor {
                 }
             }
             offset += run.length();
-            report.add(Report.Count.OBJECT_BYTES, isRemote ? 0 : run.length());
+            report.add(Report.Count.OBJECT_BYTES, isChecked ? run.length() : 0);
             if (allowance.isSpent()) {
                 break;
             }

@@ -64,10 +64,11 @@ public final class Verifications {
 
     /** Starts a verification with a share for each gateway that is up. Returns false if another one is running. */
     public boolean start(Cursor start, int parallel, Duration within) throws RequestException, RefusedException {
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        int version = start.scope().readsTiers() ? KnownVersions.EVENT_HOLDS : KnownVersions.DISK_FAULTS;
+        if (!metadata.hasReached(version)) {
             throw new RefusedException(
                     Refusal.VERSION_TOO_LOW,
-                    "a background verification needs cluster version " + KnownVersions.DISK_FAULTS
+                    "a background verification needs cluster version " + version
                             + ": run 'coffer admin upgrade finish' first");
         }
         long revision = current.read().revision();
@@ -153,7 +154,9 @@ public final class Verifications {
         if (before.finished()) {
             return before;
         }
-        ShareState after = verifier.advance(run, share, before);
+        ShareState page = verifier.advance(run, share, before);
+        ShareState after =
+                metadata.hasReached(KnownVersions.EVENT_HOLDS) ? page : page.without(Report.Count.REMOTE_OBJECTS);
         // An interrupt makes the disks look silent, which is no finding.
         boolean counts = !Thread.currentThread().isInterrupted()
                 && current.read().value().equals(Optional.of(run));

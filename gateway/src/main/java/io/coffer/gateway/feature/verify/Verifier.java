@@ -9,13 +9,14 @@ import io.coffer.gateway.feature.verify.Cursor.InBucket;
 import io.coffer.gateway.feature.verify.Cursor.OnDisk;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.tier.TierProbe;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proves metadata and data against each other, one page for each call: first the buckets against the disks, then, if everything is verified,
+ * Proves metadata and data against each other, one page for each call: first the buckets against the disks and tiers, then, if everything is verified,
  * the disks against the buckets. It deletes and changes nothing, so a page can be repeated. Thread-safe; a page runs on its caller's thread.
  */
 public final class Verifier {
@@ -30,6 +31,7 @@ public final class Verifier {
     private final Budget budget;
     private final Lookups lookups;
     private final ProvenExtents proven = new ProvenExtents();
+    private final RemoteExtentCheck remotes;
     private final Semaphore pages = new Semaphore(MAX_PAGES);
 
     /**
@@ -48,6 +50,7 @@ public final class Verifier {
             MetadataService metadata,
             ClusterMapCache maps,
             ChunkStores stores,
+            TierProbe tiers,
             Ticker ticker,
             RandomGenerator random,
             Budget budget) {
@@ -58,6 +61,7 @@ public final class Verifier {
         this.random = random;
         this.budget = budget;
         this.lookups = new Lookups(metadata);
+        this.remotes = new RemoteExtentCheck(metadata, tiers, proven, ticker);
     }
 
     /** The walk that lists the objects of volumes beyond repair. */
@@ -74,7 +78,8 @@ public final class Verifier {
     ShareState advance(Verification run, int share, ShareState from) throws RequestException {
         Allowance allowance = new Allowance(ticker, new Budget(budget.time(), budget.steps() * run.parallel()));
         ClusterMap map = maps.refresh();
-        return new SharePage(metadata, () -> new Disks(stores, map), proven, allowance, run, share, from).run();
+        return new SharePage(metadata, () -> new Disks(stores, map), proven, remotes, allowance, run, share, from)
+                .run();
     }
 
     /** Where a verification begins. NoSuchBucket if the scope names none. */
@@ -107,7 +112,8 @@ public final class Verifier {
         Disks disks = new Disks(stores, maps.refresh());
         Allowance allowance = new Allowance(ticker, budget);
         ExtentCheck extents = new ExtentCheck(lookups, disks, proven, cursor, report);
-        SubjectCheck subjects = new SubjectCheck(lookups, extents, allowance, report);
+        SubjectCheck subjects =
+                new SubjectCheck(lookups, extents, remotes.page(cursor, extents, report), allowance, report);
         BucketWalk bucketWalk = new BucketWalk(metadata, scope.prefix(), subjects, allowance, report);
         DiskWalk diskWalk = new DiskWalk(lookups, disks, metadata.idClock().millis(), report);
 

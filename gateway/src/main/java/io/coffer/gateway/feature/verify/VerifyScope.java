@@ -1,13 +1,30 @@
 package io.coffer.gateway.feature.verify;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /**
  * What is verified, and how thoroughly.
  *
  * @param bucket empty for all buckets and all disks
  * @param prefix of the keys; empty for all
  * @param quick whether disks are only asked if they have a chunk, without reading it
+ * @param readTiers true if remote objects are read in full, and otherwise null, so that earlier releases understand the token
  */
-public record VerifyScope(String bucket, String prefix, boolean quick) {
+public record VerifyScope(
+        String bucket,
+        String prefix,
+        boolean quick,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean readTiers) {
+    public VerifyScope(String bucket, String prefix, boolean quick) {
+        this(bucket, prefix, quick, null);
+    }
+
+    public boolean readsTiers() {
+        return Objects.requireNonNullElse(readTiers, false);
+    }
+
     boolean everything() {
         return bucket.isEmpty();
     }

@@ -73,6 +73,11 @@ public final class ExtentCopier {
         reader.readAll(slice, target::put);
     }
 
+    /** Reads all stored bytes of a slice, to see whether that fails. */
+    public void check(ExtentSlice slice) throws ChunkException, RequestException {
+        reader.readAll(slice, _ -> {});
+    }
+
     /**
      * Copies all stored bytes of a slice, and returns whether the commit took the copy. A copy that certainly does not count is deleted.
      *

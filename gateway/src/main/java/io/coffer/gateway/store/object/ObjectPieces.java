@@ -37,7 +37,11 @@ final class ObjectPieces implements AutoCloseable {
     /** Asks the metadata for the runs that follow so many bytes of the read. */
     @FunctionalInterface
     interface MoreRuns {
-        List<DataRun> after(long bytes) throws RefusedException, RequestException;
+        /** @param skipCopies whether bytes in remote tiers are to be read there, although a restore has copied them */
+        List<DataRun> after(long bytes, boolean skipCopies) throws RefusedException, RequestException;
+
+        /** Is told that bytes were read from a remote tier after their local extent had failed. */
+        default void missedCopy() {}
     }
 
     ObjectPieces(
@@ -65,7 +69,7 @@ final class ObjectPieces implements AutoCloseable {
             return null;
         }
         if (nextRun == runs.size()) {
-            askForRuns();
+            askForRuns(false);
         }
         DataRun run = runs.get(nextRun);
         Piece piece;
@@ -77,6 +81,10 @@ final class ObjectPieces implements AutoCloseable {
             }
             run = runs.getFirst();
             piece = read(run);
+            if (run instanceof DataRun.ExtentRun(ExtentSlice now)
+                    && now.volume().isTier()) {
+                more.missedCopy();
+            }
         }
         int bytes = piece.bytes().remaining();
         done += bytes;
@@ -107,15 +115,16 @@ final class ObjectPieces implements AutoCloseable {
         }
     }
 
-    /** During a long download an extent may have been coded, converted or packed, and then deleted. */
+    /** During a long download an extent may have been coded, converted or packed, and then deleted. The bytes of a restored copy are in their tier too. */
     private boolean hasMoved(ExtentSlice slice) {
         try {
-            askForRuns();
+            askForRuns(true);
         } catch (IOException | RequestException e) {
             // The failure of the read says more.
-
             return false;
         }
+        // The copies of the following runs may be intact.
+        runs = List.of(runs.getFirst());
         return runs.getFirst() instanceof DataRun.ExtentRun(ExtentSlice now)
                 && !now.extent().equals(slice.extent());
     }
@@ -211,9 +220,9 @@ final class ObjectPieces implements AutoCloseable {
         return sealed;
     }
 
-    private void askForRuns() throws RequestException, IOException {
+    private void askForRuns(boolean skipCopies) throws RequestException, IOException {
         try {
-            runs = more.after(done);
+            runs = more.after(done, skipCopies);
         } catch (RefusedException e) {
             throw new IOException("the object was deleted and reclaimed while it was being read", e);
         }

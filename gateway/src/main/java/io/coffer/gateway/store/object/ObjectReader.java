@@ -2,12 +2,15 @@ package io.coffer.gateway.store.object;
 
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.id.VersionId;
 import io.coffer.common.io.BufferPool;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -16,6 +19,7 @@ import io.coffer.gateway.store.extent.ChunkPlaces;
 import io.coffer.gateway.store.extent.ExtentReader;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.payload.DataKeys;
+import io.coffer.gateway.store.tier.Restores;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -83,10 +87,15 @@ public final class ObjectReader {
     /** @throws RequestException ObjectLost if one of the runs that {@code found} includes is in a volume that was given up */
     void requireNotLost(ObjectReply found) throws RequestException {
         for (DataRun run : found.runs()) {
-            if (run instanceof DataRun.ExtentRun(ExtentSlice slice) && extents.isGivenUp(slice)) {
+            // The runs of an archived version are restored copies, whose bytes the tier has too.
+            if (run instanceof DataRun.ExtentRun(ExtentSlice slice) && extents.isGivenUp(slice) && !isArchived(found)) {
                 throw new RequestException(RequestError.OBJECT_LOST);
             }
         }
+    }
+
+    private static boolean isArchived(ObjectReply found) {
+        return ClassMark.of(found.version().attributes()).archive();
     }
 
     private static boolean isTemporary(ChunkError error) {
@@ -101,21 +110,35 @@ public final class ObjectReader {
     /** The bytes of exactly these runs, which are not decrypted; close it. */
     SourceBody stored(ObjectReply runs) {
         return new SourceBody(
-                new ObjectPieces(runs, _ -> List.of(), new ReadAhead(extents, share), null, null), runs.length());
+                new ObjectPieces(runs, (_, _) -> List.of(), new ReadAhead(extents, share), null, null), runs.length());
     }
 
     private ObjectPieces pieces(
             Bucket bucket, String key, ObjectReply found, @Nullable DataKeys keys, @Nullable DownloadBuffers lending) {
-        ObjectPieces.MoreRuns more = done -> metadata.query(
-                        bucket,
-                        key,
-                        partition -> new ObjectQuery.ReadRuns(
-                                partition,
+        VersionId version = found.version().version();
+        ObjectPieces.MoreRuns more = new ObjectPieces.MoreRuns() {
+            @Override
+            public List<DataRun> after(long done, boolean skipCopies) throws RefusedException, RequestException {
+                return metadata.query(
+                                bucket,
                                 key,
-                                found.version().version(),
-                                found.offset() + done,
-                                found.length() - done))
-                .runs();
+                                partition -> new ObjectQuery.ReadRuns(
+                                        partition,
+                                        key,
+                                        version,
+                                        found.offset() + done,
+                                        found.length() - done,
+                                        skipCopies))
+                        .runs();
+            }
+
+            @Override
+            public void missedCopy() {
+                if (isArchived(found)) {
+                    new Restores(metadata).repair(bucket, key, version);
+                }
+            }
+        };
         return new ObjectPieces(found, more, new ReadAhead(extents, share), keys, lending);
     }
 }

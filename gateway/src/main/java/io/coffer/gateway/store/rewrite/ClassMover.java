@@ -2,6 +2,7 @@ package io.coffer.gateway.store.rewrite;
 
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobException;
 import io.coffer.common.job.JobKind;
@@ -10,6 +11,8 @@ import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.rewrite.FindRuns;
 import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.rewrite.FoundRuns;
@@ -183,9 +186,26 @@ public final class ClassMover implements Step {
                                 bucket.qualifiedName(),
                                 runs.getKey().map(StorageClass::name).orElse(StorageClasses.STANDARD),
                                 problem));
+                rewrites.tiers.noteFailedMove(
+                        classesOf(runs.getKey(), runs.getValue(), failed),
+                        "bucket " + bucket.qualifiedName() + ": " + problem);
             }
         }
         return failed;
+    }
+
+    /** The class to which the runs of the failed keys should move, and the remote tiers that they should leave. */
+    private static Set<VolumeId> classesOf(Optional<StorageClass> wanted, List<FoundRun> runs, Set<String> failed) {
+        Set<VolumeId> ids = new HashSet<>();
+        wanted.ifPresent(defined -> ids.add(defined.id()));
+        for (FoundRun run : runs) {
+            if (failed.contains(run.key())
+                    && run.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)
+                    && slice.volume().isTier()) {
+                ids.add(slice.volume());
+            }
+        }
+        return ids;
     }
 
     private void finish(GroupId group, List<Revisit> moves) throws RefusedException, RequestException {

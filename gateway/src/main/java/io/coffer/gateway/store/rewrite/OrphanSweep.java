@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.rewrite;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.tier.StorageClass;
@@ -13,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One pass that deletes the objects of a remote tier which no bucket group names: the remains of interrupted moves. Groups refuse to commit an
- * old extent and are asked after the remote, so an old object that none of them names will never be named. Used by one thread.
+ * old extent and are asked after the remote, so an old object that none of them names will never be named. Its listing also serves a
+ * {@link LossSearch}. Used by one thread.
  */
 final class OrphanSweep implements TierUpkeep.Task {
 
@@ -28,20 +31,41 @@ final class OrphanSweep implements TierUpkeep.Task {
     private final long heldBeforeMillis;
     private final boolean isFenced;
 
+    /** Null if the tier is being removed, and before cluster version 7. */
+    private final @Nullable LossSearch losses;
+
     private String position = "";
+    private boolean isListed;
     private long heldObjects;
     private long heldBytes;
 
     /** @param isFenced whether all groups refuse new extents in the tier, so that young orphans can go too */
-    OrphanSweep(Rewrites rewrites, StorageClass swept, TierState.Claim claim, boolean isFenced) {
+    OrphanSweep(Rewrites rewrites, StorageClass swept, TierState.Claim claim, boolean isFenced)
+            throws RequestException {
         this.rewrites = rewrites;
         this.swept = swept;
         this.heldBeforeMillis = claim.heldBeforeMillis();
         this.isFenced = isFenced;
+        this.losses = isFenced || !rewrites.metadata.hasReached(KnownVersions.EVENT_HOLDS)
+                ? null
+                : new LossSearch(rewrites, swept);
     }
 
     @Override
     public boolean step() throws RefusedException, RemoteException, RequestException {
+        if (losses != null && losses.compare()) {
+            return true;
+        }
+        if (isListed) {
+            TierState.Sweep ended = new TierState.Sweep(rewrites.clock.millis(), heldObjects, heldBytes);
+            TierState.Losses found = losses == null ? null : losses.result();
+            rewrites.tiers.change(
+                    swept,
+                    state -> state.claim().heldBeforeMillis() == heldBeforeMillis
+                            ? state.with(ended).withLosses(found)
+                            : state);
+            return false;
+        }
         long bornBefore =
                 isFenced ? Long.MAX_VALUE : rewrites.metadata.idClock().millis() - MIN_AGE.toMillis();
         OwnedTier.Page page = rewrites.tiers.own(swept).list(position);
@@ -53,15 +77,13 @@ final class OrphanSweep implements TierUpkeep.Task {
                         .filter(object -> object.extent().birthMillis() < bornBefore)
                         .toList());
         List<TierObject> held = byHold.getOrDefault(true, List.of());
-        if (page.next().isEmpty()) {
-            TierState.Sweep ended = new TierState.Sweep(rewrites.clock.millis(), heldObjects, heldBytes);
-            rewrites.tiers.change(
-                    swept, state -> state.claim().heldBeforeMillis() == heldBeforeMillis ? state.with(ended) : state);
-            return false;
+        if (losses != null) {
+            losses.note(page);
         }
         heldObjects += held.size();
         heldBytes += held.stream().mapToLong(TierObject::length).sum();
         position = page.next();
+        isListed = position.isEmpty();
         return true;
     }
 

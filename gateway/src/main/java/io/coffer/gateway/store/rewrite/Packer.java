@@ -16,6 +16,7 @@ import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.rewrite.FindRuns;
 import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.rewrite.FoundRuns;
+import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -31,12 +32,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Packs the cold small objects of this gateway's share of the buckets, and repacks short and mostly unused packs. A sweep asks each partition
+ * Packs the cold small objects of this gateway's share of the buckets, and repacks short and mostly unused packs, each under the policy of its
+ * storage class or bucket. A sweep asks each partition
  * for a counter, and walks it only if the counter has changed, if objects were too young at the last walk, or after a week. Used by one thread.
  */
 public final class Packer implements Step {
@@ -65,6 +68,9 @@ public final class Packer implements Step {
     private final Set<PartitionId> swept = new HashSet<>();
     private String after = "";
     private int sweptBuckets;
+
+    /** The classes in this cluster that take objects, and the absence of a class. */
+    private List<Optional<StorageClass>> places = List.of();
 
     /** @param isFinal whether it left nothing for a later walk */
     private record LastWalk(long changes, long beganMillis, long restMillis, boolean isFinal) {}
@@ -111,6 +117,12 @@ public final class Packer implements Step {
 
     private void listBuckets() throws RequestException {
         BucketsReply page = rewrites.buckets.list(null, "", after, "", BUCKETS_PER_PAGE);
+        places = Stream.concat(
+                        Stream.of(Optional.<StorageClass>empty()),
+                        rewrites.tiers.classes().all().stream()
+                                .filter(one -> one.isActive() && one.tier() == null)
+                                .map(Optional::of))
+                .toList();
         LongPredicate isMine = share.get();
         sweptBuckets = (after.isEmpty() ? 0 : sweptBuckets) + page.buckets().size();
         for (Bucket bucket : page.buckets()) {
@@ -134,7 +146,7 @@ public final class Packer implements Step {
     private final class Walk {
         private final Bucket bucket;
         private final Partition partition;
-        private final List<FoundRun> collected = new ArrayList<>();
+        private final Map<Optional<StorageClass>, List<FoundRun>> collected = new HashMap<>();
 
         /** Null until the walk has begun. */
         private @Nullable ByteBuffer position;
@@ -151,34 +163,32 @@ public final class Packer implements Step {
 
         /** Returns whether there is more to do. */
         boolean step() throws JobException, RefusedException, RequestException {
-            RunRewriter.Target target = rewrites.target(bucket, partition, List.of());
-            PolicyLayout layout = target.layout();
-            if (layout.packedBelow() == 0 || (position == null && !begin(target))) {
+            Map<Optional<StorageClass>, PolicyLayout> layouts = packingLayouts();
+            long shorterThan = layouts.values().stream()
+                    .mapToLong(PolicyLayout::packedBelow)
+                    .max()
+                    .orElse(0);
+            if (layouts.isEmpty() || (position == null && !begin())) {
                 return false;
             }
             long now = rewrites.clock.millis();
-            FoundRuns page = find(target, position == null ? ByteBuffer.allocate(0) : position, Query.MAX_PAGE);
+            FoundRuns page = find(position == null ? ByteBuffer.allocate(0) : position, shorterThan, Query.MAX_PAGE);
             queryMillis += Math.max(0, rewrites.clock.millis() - now);
             position = page.next();
-            for (FoundRun run : rewrites.byClass(bucket, page.runs()).getOrDefault(Optional.empty(), List.of())) {
-                if (!isWasteful(run, layout)) {
-                    continue;
-                }
-                if (now - run.modifiedMillis() >= packAfter.toMillis()) {
-                    collected.add(run);
-                } else {
-                    isFinal = false;
+            Map<Optional<StorageClass>, List<FoundRun>> found = rewrites.byClass(bucket, page.runs());
+            boolean isEnd = !page.next().hasRemaining();
+            boolean isBlocked = false;
+            for (Map.Entry<Optional<StorageClass>, PolicyLayout> place : layouts.entrySet()) {
+                PolicyLayout layout = place.getValue();
+                List<FoundRun> runs = collected.computeIfAbsent(place.getKey(), _ -> new ArrayList<>());
+                collect(found.getOrDefault(place.getKey(), List.of()), layout, now, runs);
+                if (!runs.isEmpty() && (isEnd || fillsAStep(runs, layout))) {
+                    isBlocked |= !pack(place.getKey(), runs);
+                    runs.clear();
                 }
             }
-            boolean isLast = !page.next().hasRemaining();
-            if (isLast
-                    || collected.size() >= PACKS_PER_STEP * PackIndex.MAX_ENTRIES
-                    || collected.stream()
-                                    .mapToLong(run -> run.stored().length())
-                                    .sum()
-                            >= PACKS_PER_STEP * layout.packCapacity()) {
-                isLast |= !pack();
-            }
+            // Another policy may have room, so the walk is given up only if there is none.
+            boolean isLast = isEnd || (isBlocked && layouts.size() == 1);
             if (isLast) {
                 lastWalks.put(
                         partition.id(),
@@ -191,18 +201,50 @@ public final class Packer implements Step {
             return !isLast;
         }
 
+        /** The layouts that have packs, among those of the bucket's own policy and of the classes in this cluster. */
+        private Map<Optional<StorageClass>, PolicyLayout> packingLayouts() throws JobException, RequestException {
+            Map<Optional<StorageClass>, PolicyLayout> layouts = new HashMap<>();
+            for (Optional<StorageClass> place : places) {
+                PolicyLayout layout = rewrites.target(bucket, partition, rewrites.policyOf(bucket, place), List.of())
+                        .layout();
+                if (layout.packedBelow() > 0) {
+                    layouts.put(place, layout);
+                }
+            }
+            return layouts;
+        }
+
+        private void collect(List<FoundRun> found, PolicyLayout layout, long nowMillis, List<FoundRun> into) {
+            for (FoundRun run : found) {
+                if (!isWasteful(run, layout)) {
+                    continue;
+                }
+                if (nowMillis - run.modifiedMillis() >= packAfter.toMillis()) {
+                    into.add(run);
+                } else {
+                    isFinal = false;
+                }
+            }
+        }
+
+        private static boolean fillsAStep(List<FoundRun> runs, PolicyLayout layout) {
+            return runs.size() >= PACKS_PER_STEP * PackIndex.MAX_ENTRIES
+                    || runs.stream().mapToLong(run -> run.stored().length()).sum()
+                            >= PACKS_PER_STEP * layout.packCapacity();
+        }
+
         /** Returns false if no volume takes packs now. Packing can wait, so that is no failure. */
-        private boolean pack() throws RefusedException, RequestException {
+        private boolean pack(Optional<StorageClass> place, List<FoundRun> runs)
+                throws RefusedException, RequestException {
             try {
-                RunRewriter.Target target = rewrites.target(bucket, partition, collected);
+                RunRewriter.Target target = rewrites.target(bucket, partition, rewrites.policyOf(bucket, place), runs);
                 RunRewriter.Result result = rewrites.rewriter.rewrite(
                         target,
-                        collected.stream()
+                        runs.stream()
                                 .filter(run -> target.layout().mayPack(run.stored()))
                                 .toList());
                 rewrites.packedBytes.add(result.bytes());
                 isFinal &= result.failed().isEmpty();
-                collected.clear();
                 return true;
             } catch (JobException e) {
                 LOG.debug("bucket {} is packed later: {}", bucket.qualifiedName(), e.getMessage());
@@ -212,7 +254,7 @@ public final class Packer implements Step {
         }
 
         /** Returns false if a walk is not due. */
-        private boolean begin(RunRewriter.Target target) throws RefusedException, RequestException {
+        private boolean begin() throws RefusedException, RequestException {
             beganMillis = rewrites.clock.millis();
             LastWalk last = lastWalks.get(partition.id());
             // A clock that was set back ends the wait too.
@@ -221,7 +263,7 @@ public final class Packer implements Step {
                 return false;
             }
             // A conversion changes the layout without a write.
-            changes = find(target, ByteBuffer.allocate(0), 0).changes()
+            changes = find(ByteBuffer.allocate(0), 0, 0).changes()
                     + bucket.policyChange().millis();
             boolean isDue = last == null
                     || !last.isFinal()
@@ -231,15 +273,15 @@ public final class Packer implements Step {
             return isDue;
         }
 
-        private FoundRuns find(RunRewriter.Target target, ByteBuffer from, int limit)
-                throws RefusedException, RequestException {
+        private FoundRuns find(ByteBuffer from, long shorterThan, int limit) throws RefusedException, RequestException {
             return metadata.query(
                     partition.group(),
-                    new FindRuns(target.ref(), "", from, target.layout().packedBelow(), false, limit));
+                    new FindRuns(MetadataService.ref(bucket, partition), "", from, shorterThan, false, limit));
         }
 
         private static boolean isWasteful(FoundRun run, PolicyLayout layout) {
             return run.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)
+                    && slice.extentLength() < layout.packedBelow()
                     && (slice.packing() == null
                             || 2 * run.packLiveBytes() < slice.lengthOnDisks()
                             || 4 * slice.lengthOnDisks() < layout.packCapacity());

@@ -2,7 +2,6 @@ package io.coffer.gateway.store.rewrite;
 
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
-import io.coffer.common.io.BufferPool;
 import io.coffer.common.job.JobException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -128,12 +127,8 @@ final class Rescue implements TierUpkeep.Task {
 
     /** Another attempt cannot help then, and the other versions must not wait for it. */
     private boolean isDamaged(ExtentSlice remote) throws RequestException {
-        ByteBuffer piece = ByteBuffer.allocate(BufferPool.DEFAULT_DATA_BYTES);
         try {
-            for (long at = 0; at < remote.extentLength(); at += piece.capacity()) {
-                rewrites.copier.read(remote, at, piece.clear().limit((int)
-                        Math.min(piece.capacity(), remote.extentLength() - at)));
-            }
+            rewrites.copier.check(remote);
             return false;
         } catch (ChunkException e) {
             return e.error() == ChunkError.CORRUPT || e.error() == ChunkError.NOT_FOUND;

@@ -1,8 +1,11 @@
 package io.coffer.gateway.store.rewrite;
 
+import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobException;
@@ -84,12 +87,30 @@ public final class Restorer implements Step {
                 rewrites.target(bucket, MetadataService.partitionOf(bucket, restore.key()), List.of());
         FoundRuns found = metadata.query(
                 group, new FindRuns(target.ref(), restore.key(), position, Long.MAX_VALUE, false, Query.MAX_PAGE));
+        VersionRestore complete = metadata
+                .query(
+                        group,
+                        new TierQuery.GetRestore(
+                                bucket.id(),
+                                restore.key(),
+                                restore.version(),
+                                metadata.idClock().millis()))
+                .restores()
+                .stream()
+                .filter(known -> !known.isOngoing())
+                .findFirst()
+                .orElse(null);
         for (FoundRun run : found.runs()) {
             if (run.version() == restore.version().sequence()
                     && run.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)
                     && slice.volume().isTier()) {
                 try {
-                    fetch(group, target.layout(), slice, expiry(restore));
+                    fetch(
+                            group,
+                            target.layout(),
+                            slice,
+                            complete == null ? expiry(restore) : complete.expiresMillis(),
+                            complete != null);
                 } catch (ChunkException e) {
                     throw new JobException("%s/%s could not be restored: %s"
                             .formatted(bucket.qualifiedName(), restore.key(), e.getMessage()));
@@ -108,11 +129,14 @@ public final class Restorer implements Step {
         return LifecycleDay.REAL.after(metadata.idClock().millis(), restore.days());
     }
 
-    private void fetch(GroupId group, PolicyLayout layout, ExtentSlice remote, long expiresMillis)
+    /** @param checksCopy whether a copy that exists is read, and replaced if that fails */
+    private void fetch(GroupId group, PolicyLayout layout, ExtentSlice remote, long expiresMillis, boolean checksCopy)
             throws ChunkException, JobException, RefusedException, RequestException {
-        if (metadata.submit(group, new TierCommand.KeepCopy(remote.extent(), null, expiresMillis))
+        boolean needsNone = metadata.submit(group, new TierCommand.KeepCopy(remote.extent(), null, expiresMillis))
                         .count()
-                > 0) {
+                > 0;
+        ExtentId lost = needsNone && checksCopy ? unreadableCopy(group, remote) : null;
+        if (needsNone && lost == null) {
             return;
         }
         long length = remote.extentLength();
@@ -127,10 +151,29 @@ public final class Restorer implements Step {
                 remote,
                 volume,
                 copy.extent(),
-                () -> metadata.submit(group, new TierCommand.KeepCopy(remote.extent(), copy, expiresMillis))
+                () -> metadata.submit(group, new TierCommand.KeepCopy(remote.extent(), copy, expiresMillis, lost))
                                 .count()
                         > 0)) {
             rewrites.restoredBytes.add(length);
+        }
+    }
+
+    private @Nullable ExtentId unreadableCopy(GroupId group, ExtentSlice remote)
+            throws ChunkException, RefusedException, RequestException {
+        if (!metadata.hasReached(KnownVersions.EVENT_HOLDS)
+                || !(metadata.query(group, new TierQuery.GetCopy(remote)).runs().getFirst()
+                        instanceof DataRun.ExtentRun(ExtentSlice copy))
+                || copy.volume().isTier()) {
+            return null;
+        }
+        try {
+            rewrites.copier.check(copy);
+            return null;
+        } catch (ChunkException e) {
+            if (e.error() == ChunkError.OVERLOADED) {
+                throw e;
+            }
+            return copy.extent();
         }
     }
 }

@@ -160,7 +160,8 @@ public final class Rewrites implements Measured {
         return target(bucket, partition, writer.policyOf(bucket), runs);
     }
 
-    private RunRewriter.Target target(Bucket bucket, Partition partition, String name, List<FoundRun> runs)
+    /** The same with the layout of another policy. */
+    RunRewriter.Target target(Bucket bucket, Partition partition, String name, List<FoundRun> runs)
             throws JobException, RequestException {
         ClusterMap cached = maps.get();
         boolean isCurrent = cached.policy(name).isPresent()
@@ -185,6 +186,11 @@ public final class Rewrites implements Measured {
         return map.policy(name).orElseThrow(() -> new JobException("there is no protection policy " + name));
     }
 
+    /** The policy of a class in this cluster, or else that of the bucket. */
+    String policyOf(Bucket bucket, Optional<StorageClass> place) {
+        return place.map(StorageClass::policy).orElse(writer.policyOf(bucket));
+    }
+
     /** Divides runs by the class that their bytes belong in. Those of the bucket's own policy have none. */
     Map<Optional<StorageClass>, List<FoundRun>> byClass(Bucket bucket, List<FoundRun> runs) throws RequestException {
         // The definitions are read after the runs, so that none of their classes is too new to be known.
@@ -204,8 +210,7 @@ public final class Rewrites implements Measured {
     RunRewriter.Result place(Bucket bucket, Partition partition, Optional<StorageClass> wanted, List<FoundRun> runs)
             throws JobException, RefusedException, RequestException {
         if (wanted.map(StorageClass::tier).isEmpty()) {
-            RunRewriter.Target target =
-                    target(bucket, partition, wanted.map(StorageClass::policy).orElse(writer.policyOf(bucket)), runs);
+            RunRewriter.Target target = target(bucket, partition, policyOf(bucket, wanted), runs);
             RunRewriter.Result result = rewriter.rewrite(
                     target,
                     runs.stream()

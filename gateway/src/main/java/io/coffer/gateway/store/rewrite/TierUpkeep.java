@@ -35,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after this gateway's share of the storage classes: it deletes the remote objects that are no longer used, searches for orphans, and
+ * Looks after this gateway's share of the storage classes: it deletes the remote objects that are no longer used, searches for orphans and losses, and
  * carries out recalls and removals. A pass that is interrupted begins again. Used by one thread, except for its metrics.
  */
 public final class TierUpkeep implements Step, Measured {
@@ -50,6 +50,9 @@ public final class TierUpkeep implements Step, Measured {
 
     /** An idle tier that works is asked this often, because requests may cost money. */
     private static final Duration BETWEEN_CHECKS = Duration.ofMinutes(1);
+
+    /** A move that keeps failing is noted again well within this time. */
+    private static final Duration FAILED_MOVE_SHOWN_FOR = Duration.ofMinutes(10);
 
     private static final int DELETIONS_PER_STEP = 200;
 
@@ -148,6 +151,10 @@ public final class TierUpkeep implements Step, Measured {
         /** The rescue or search for orphans that is under way, and the claim for which it began. */
         private @Nullable Task search;
 
+        /** The search for losses that stands in for the sweep while the upkeep fails, and the end of the last one. */
+        private @Nullable Task inspection;
+
+        private long inspectedMillis;
         private TierState.Claim claim = TierState.NONE.claim();
         private final LockSearch locks;
         private boolean isFenced;
@@ -166,10 +173,33 @@ public final class TierUpkeep implements Step, Measured {
             try {
                 step(state);
                 isFailing = false;
+                inspection = null;
                 return "";
             } catch (JobException | RefusedException | RemoteException | RequestException e) {
                 isFailing = true;
+                hasMore |= inspect(state);
                 return String.valueOf(e.getMessage());
+            }
+        }
+
+        /** A rule of the remote that expires or archives objects takes the owner object too, which ends all sweeps. Returns whether there is more to do. */
+        private boolean inspect(TierState state) {
+            try {
+                if (inspection == null
+                        && isReached()
+                        && isOver(state.sweep().endedMillis(), BETWEEN_SWEEPS)
+                        && isOver(inspectedMillis, BETWEEN_SWEEPS)
+                        && metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+                    inspection = new LossSearch(rewrites, defined);
+                }
+                if (inspection != null && !inspection.step()) {
+                    inspection = null;
+                    inspectedMillis = rewrites.clock.millis();
+                }
+                return inspection != null;
+            } catch (JobException | RefusedException | RemoteException | RequestException e) {
+                LOG.debug("the tier {} is searched for losses later: {}", defined.name(), e.getMessage());
+                return false;
             }
         }
 
@@ -179,6 +209,10 @@ public final class TierUpkeep implements Step, Measured {
                     GroupRotation.restAfter(rewrites.bucketGroups().size()))) {
                 usage = tiers.usage(defined.id().value());
                 countedMillis = rewrites.clock.millis();
+            }
+            TierState.FailedMove failed = state.failedMove();
+            if (failed != null && (usage.queuedKeys() == 0 || isOver(failed.millis(), FAILED_MOVE_SHOWN_FOR))) {
+                tiers.change(defined, known -> failed.equals(known.failedMove()) ? known.withFailedMove(null) : known);
             }
             if (defined.tier() != null && tiers.followSettings(defined)) {
                 hasMore = true;

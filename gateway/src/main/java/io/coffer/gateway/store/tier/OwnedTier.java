@@ -16,6 +16,8 @@ import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,9 +36,10 @@ public final class OwnedTier {
     /**
      * A page of the tier's extents.
      *
+     * @param archived those of them that the remote lists as archived
      * @param next the position of the next page; empty after the last
      */
-    public record Page(List<TierObject> objects, String next) {}
+    public record Page(List<TierObject> objects, Set<TierObject> archived, String next) {}
 
     OwnedTier(VolumeId id, String remoteClass, TierBucket bucket, TierCounts counts) {
         this.id = id;
@@ -131,9 +134,17 @@ public final class OwnedTier {
 
     /** @param after empty for the first page */
     public Page list(String after) throws RemoteException, RequestException {
+        return list(bucket, after);
+    }
+
+    static Page list(TierBucket bucket, String after) throws RemoteException, RequestException {
         List<TierBucket.Listed> listed = bucket.list(after);
         return new Page(
                 listed.stream().flatMap(one -> TierObject.parse(one).stream()).toList(),
+                listed.stream()
+                        .filter(TierBucket.Listed::archived)
+                        .flatMap(one -> TierObject.parse(one).stream())
+                        .collect(Collectors.toSet()),
                 listed.isEmpty() ? "" : listed.getLast().name());
     }
 

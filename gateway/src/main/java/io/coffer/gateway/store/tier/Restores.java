@@ -1,6 +1,8 @@
 package io.coffer.gateway.store.tier;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.concurrent.Parallel;
+import io.coffer.common.id.VersionId;
 import io.coffer.common.lifecycle.LifecycleDay;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -18,11 +20,15 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Orders the restores of archived versions, and tells whether clients may read one. Other versions cost no call. Thread-safe; blocks. */
 public record Restores(MetadataService metadata) {
     /** Each archived version costs one call, so a page of them is shared among threads. */
     private static final int VERSIONS_PER_THREAD = 64;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Restores.class);
 
     /** The restore that is in progress or has not expired. */
     public Optional<VersionRestore> of(Bucket bucket, ObjectVersion version) throws RequestException {
@@ -100,6 +106,23 @@ public record Restores(MetadataService metadata) {
             return !before.isEmpty();
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
+        }
+    }
+
+    /** Has the unreadable copies of a restored version fetched again. Its bytes are read from the tier meanwhile, so a failure is only logged. */
+    public void repair(Bucket bucket, String key, VersionId version) {
+        try {
+            if (metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+                // The days and the expiry of a repair have no effect.
+                VersionRestore restore = new VersionRestore(bucket.id(), key, version, 1, 1);
+                metadata.submit(bucket, key, partition -> new TierCommand.BeginRestore(partition, restore, true));
+            }
+        } catch (RefusedException | RequestException e) {
+            LOG.debug(
+                    "the restored copy of {}/{} is not fetched again now: {}",
+                    bucket.qualifiedName(),
+                    key,
+                    e.getMessage());
         }
     }
 

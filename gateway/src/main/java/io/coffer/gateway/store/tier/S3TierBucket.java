@@ -4,6 +4,7 @@ import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.gateway.core.cache.Caches;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.StorageClasses;
 import io.coffer.gateway.store.remote.RemoteClient;
 import io.coffer.gateway.store.remote.RemoteException;
 import io.coffer.gateway.store.remote.Remotes;
@@ -152,7 +153,9 @@ public final class S3TierBucket implements TierBucket {
                 if (!page.contents().isEmpty()) {
                     return page.contents().stream()
                             .map(object -> new Listed(
-                                    object.key().substring(tier.prefix().length()), object.size()))
+                                    object.key().substring(tier.prefix().length()),
+                                    object.size(),
+                                    StorageClasses.isRemoteArchive(object.storageClassAsString())))
                             .toList();
                 }
             }
@@ -171,7 +174,12 @@ public final class S3TierBucket implements TierBucket {
                 for (ObjectVersion version : page.versions()) {
                     String name = version.key().substring(tier.prefix().length());
                     if (!name.equals(after)) {
-                        first.put(name, new Listed(name, version.size()));
+                        first.put(
+                                name,
+                                new Listed(
+                                        name,
+                                        version.size(),
+                                        StorageClasses.isRemoteArchive(version.storageClassAsString())));
                     }
                 }
                 // The next page may have older versions of the last object.

@@ -10,8 +10,12 @@ import java.util.function.Supplier;
 /** The objects below the prefix of a remote tier. Names are given without that prefix. Thread-safe; blocks. */
 public interface TierBucket {
 
-    /** An object in a listing. */
-    record Listed(String name, long size) {}
+    /**
+     * An object in a listing.
+     *
+     * @param archived whether its class at the remote cannot be read at once
+     */
+    record Listed(String name, long size, boolean archived) {}
 
     /**
      * Bytes to store. The remote refuses them unless they have the digest.

@@ -46,7 +46,7 @@ public record TierObject(ExtentId extent, long length) {
     }
 
     /** The random word comes first, so that the names spread over the remote's key space. */
-    String name() {
+    public String name() {
         return HexFormat.of().toHexDigits(extent.low()) + "-" + HexFormat.of().toHexDigits(extent.high());
     }
 

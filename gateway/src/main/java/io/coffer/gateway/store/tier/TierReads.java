@@ -154,9 +154,8 @@ final class TierReads implements RemoteExtents {
             return bytes;
         } catch (RemoteException e) {
             counts.failedReads.increment();
-            boolean isLost = e.code().equals("NoSuchKey") || e.code().equals("InvalidRange");
             throw new ChunkException(
-                    isLost ? ChunkError.NOT_FOUND : ChunkError.UNAVAILABLE,
+                    TierProbe.isLoss(e) ? ChunkError.NOT_FOUND : ChunkError.UNAVAILABLE,
                     "the remote '" + tier.remote() + "' has failed: " + e.getMessage(),
                     e);
         } catch (ChunkException e) {

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -43,6 +44,9 @@ public final class Tiers implements Measured {
 
     /** A former owner stops changing a tier this long after another has taken it over. */
     private static final Duration CHECKED_FOR = Duration.ofSeconds(5);
+
+    /** No more failures than one in this time are stored for a class. */
+    private static final Duration BETWEEN_FAILED_MOVES = Duration.ofMinutes(1);
 
     private final MetadataService metadata;
     private final ClusterMapCache maps;
@@ -82,6 +86,10 @@ public final class Tiers implements Measured {
 
     public RemoteExtents reads() {
         return reads;
+    }
+
+    public TierProbe probe() {
+        return new TierProbe(classes, buckets, counts);
     }
 
     /**
@@ -213,6 +221,11 @@ public final class Tiers implements Measured {
                 defined.id(), Objects.requireNonNull(defined.tier()).remoteClass(), bucketOf(defined), counts);
     }
 
+    /** Lists a remote tier, whoever owns it. */
+    public OwnedTier.Page list(StorageClass defined, String after) throws RemoteException, RequestException {
+        return OwnedTier.list(bucketOf(defined), after);
+    }
+
     private String problemOf(StorageClass defined) throws RequestException {
         String remedy = "; see 'coffer admin tier take-over'";
         String token = stateOf(defined).claim().token();
@@ -263,6 +276,40 @@ public final class Tiers implements Measured {
 
     public TierState stateOf(StorageClass defined) throws RequestException {
         return states.read().value().getOrDefault(idOf(defined), TierState.NONE);
+    }
+
+    /** The losses of the tiers that have any, by the names of their classes. */
+    public Map<String, TierState.Losses> losses() throws RequestException {
+        Map<String, TierState> known = states.read().value();
+        Map<String, TierState.Losses> found = new HashMap<>();
+        for (StorageClass defined : known.isEmpty() ? List.<StorageClass>of() : classes.all()) {
+            TierState.Losses losses =
+                    known.getOrDefault(idOf(defined), TierState.NONE).losses();
+            if (losses != null) {
+                found.put(defined.name(), losses);
+            }
+        }
+        return found;
+    }
+
+    /** Lets operators see that moves into or out of some classes fail. The upkeep of each class ends that. */
+    public void noteFailedMove(Set<VolumeId> ids, String problem) throws RefusedException, RequestException {
+        if (ids.isEmpty() || !metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+            return;
+        }
+        TierState.FailedMove now = new TierState.FailedMove(metadata.idClock().millis(), problem);
+        for (StorageClass defined : classes.all()) {
+            if (ids.contains(defined.id())) {
+                change(
+                        defined,
+                        state -> state.failedMove() != null
+                                        && Math.abs(now.millis()
+                                                        - state.failedMove().millis())
+                                                < BETWEEN_FAILED_MOVES.toMillis()
+                                ? state
+                                : state.withFailedMove(now));
+            }
+        }
     }
 
     public void change(StorageClass defined, UnaryOperator<TierState> change)

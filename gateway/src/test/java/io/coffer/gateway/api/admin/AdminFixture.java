@@ -168,6 +168,15 @@ abstract class AdminFixture {
     final History history = new History(metadata, new ClusterMapCache(metadata, clock), clock, new SecureRandom());
     final Quotas quotas = new Quotas(metadata, new BucketService(metadata, new BucketCache(metadata, clock)));
     final QuotaSurvey quotaSurvey = new QuotaSurvey(quotas);
+    final Remotes remotes =
+            new Remotes(metadata, new Sealer(new byte[32], new SecureRandom()), Outbound.DEFAULT.tenants());
+    final Tiers tiers = new Tiers(
+            metadata,
+            new ClusterMapCache(metadata, InstantSource.system()),
+            S3TierBucket.at(remotes, new LockSettings(), InstantSource.system()),
+            SecureRandom::new,
+            Ticker.SYSTEM);
+
     final ClusterHealth health = new ClusterHealth(new ClusterHealth.Parts(
             metadata,
             node -> this.nodesAnswer ? Optional.of(diskStatuses) : Optional.empty(),
@@ -178,16 +187,8 @@ abstract class AdminFixture {
             new CertificateInventory(metadata, domains, () -> authority),
             history,
             quotaSurvey::atSoftLevel,
+            tiers,
             clock));
-
-    final Remotes remotes =
-            new Remotes(metadata, new Sealer(new byte[32], new SecureRandom()), Outbound.DEFAULT.tenants());
-    final Tiers tiers = new Tiers(
-            metadata,
-            new ClusterMapCache(metadata, InstantSource.system()),
-            S3TierBucket.at(remotes, new LockSettings(), InstantSource.system()),
-            SecureRandom::new,
-            Ticker.SYSTEM);
 
     private final BucketService buckets = new BucketService(metadata, new BucketCache(metadata, clock));
     final Replications replications = new Replications(
@@ -259,6 +260,7 @@ abstract class AdminFixture {
                     metadata,
                     new ClusterMapCache(metadata, clock),
                     node -> Optional.empty(),
+                    tiers.probe(),
                     Ticker.SYSTEM,
                     random,
                     new Verifier.Budget(Duration.ofMinutes(1), 3)),

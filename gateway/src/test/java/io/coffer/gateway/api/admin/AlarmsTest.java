@@ -20,6 +20,7 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.feature.durability.Tolerance;
 import io.coffer.gateway.feature.health.Alarm;
@@ -27,6 +28,7 @@ import io.coffer.gateway.feature.health.AlarmKind;
 import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.health.KnownCertificate;
 import io.coffer.gateway.store.tier.TierLocks;
+import io.coffer.gateway.store.tier.TierState;
 import io.coffer.metaserver.memory.Interceptor;
 import java.time.Duration;
 import java.time.Instant;
@@ -287,6 +289,17 @@ final class AlarmsTest extends AdminFixture {
         expect(AlarmKind.LOCKED_VERSIONS_EXPOSED);
         assertThat(ok("GET", "/v1/health", "").toString()).contains("COLD", "2 locked versions", "vault/k");
         TierLocks.stored(metadata).update(_ -> Map.of("1", new TierLocks("COLD", true, now, 2, List.of("vault/k"))));
+        expect();
+    }
+
+    @Test
+    void aTierHasLostObjects() throws Exception {
+        finishTheUpgrade();
+        StorageClass cold = tiers.define("COLD", "replica-3", null, false);
+        tiers.change(cold, state -> state.withLosses(new TierState.Losses(2, 1)));
+        assertThat(expect(AlarmKind.TIER_OBJECTS_UNREADABLE).get("problem").asString())
+                .contains("2 lost and 1 archived");
+        tiers.change(cold, state -> state.withLosses(null));
         expect();
     }
 

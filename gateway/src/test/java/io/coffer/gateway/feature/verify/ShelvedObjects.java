@@ -32,8 +32,12 @@ import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.upload.UploadCommand;
+import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
+import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.tier.MemoryTierBucket;
+import io.coffer.gateway.store.tier.Tiers;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.ByteBuffer;
@@ -59,6 +63,12 @@ abstract class ShelvedObjects {
     final ShelvedChunks store = new ShelvedChunks();
     final MetadataService metadata =
             new MetadataService(group, InstantSource.system(), () -> random, Duration.ofSeconds(10));
+    final Tiers tiers = new Tiers(
+            metadata,
+            new ClusterMapCache(metadata, InstantSource.system()),
+            _ -> new MemoryTierBucket(),
+            () -> random,
+            Ticker.SYSTEM);
     final Bucket bucket;
     final Volume copies;
     final Volume coded;

@@ -36,6 +36,7 @@ class SplitVerifyTest extends ShelvedObjects {
             metadata,
             new ClusterMapCache(metadata, InstantSource.system()),
             _ -> Optional.of(store),
+            tiers.probe(),
             Ticker.SYSTEM,
             random,
             new Verifier.Budget(Duration.ofHours(1), 1000));

@@ -118,6 +118,7 @@ class VerificationsTest extends ShelvedObjects {
                 metadata,
                 new ClusterMapCache(metadata, InstantSource.system()),
                 _ -> Optional.of(store),
+                tiers.probe(),
                 Ticker.SYSTEM,
                 random,
                 new Verifier.Budget(Duration.ofHours(1), steps));

@@ -217,16 +217,18 @@ class VerifierTest extends ShelvedObjects {
     }
 
     @Test
-    void aVersionWithBytesInARemoteTierIsNeitherWholeNorLost() throws Exception {
+    void aVersionWithBytesInARemovedTierIsLost() throws Exception {
         ExtentSlice remote = new ExtentSlice(
                 ExtentId.create(System.currentTimeMillis(), random), VolumeId.ofTier(1), GROUP, 100, 0, 100);
         put("tiered", remote, extent(copies, 10));
         put("whole", extent(copies, 1));
 
-        assertThat(verify(EVERYTHING)).isEmpty();
+        assertThat(verify(EVERYTHING))
+                .singleElement()
+                .satisfies(affected ->
+                        assertThat(affected.damage().worst().problem()).isEqualTo("its remote tier was removed"));
 
-        assertThat(List.of(count(Count.WHOLE), count(Count.TIERED), count(Count.OBJECT_BYTES)))
-                .containsExactly(1L, 1L, 11L);
+        assertThat(List.of(count(Count.WHOLE), count(Count.LOST))).containsExactly(1L, 1L);
     }
 
     @Test
@@ -301,6 +303,7 @@ class VerifierTest extends ShelvedObjects {
                 metadata,
                 new ClusterMapCache(metadata, InstantSource.system()),
                 _ -> Optional.of(store),
+                tiers.probe(),
                 Ticker.SYSTEM,
                 new Random(1),
                 new Verifier.Budget(Duration.ofHours(1), stepsPerPage));

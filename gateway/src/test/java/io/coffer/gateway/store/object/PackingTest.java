@@ -13,7 +13,11 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
+import io.coffer.common.metadata.tier.ClassChange;
+import io.coffer.common.metadata.tier.StorageClass;
+import io.coffer.common.metadata.tier.TierCommand;
 import io.coffer.gateway.store.rewrite.Packer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -141,6 +145,41 @@ class PackingTest extends RewriteFixture {
         packLater();
 
         assertThat(bytesOnDisksPerByte()).isLessThan(1.6);
+    }
+
+    @Test
+    void thePacksOfAStorageClassAreRepackedUnderItsPolicy() throws Exception {
+        bucket = newBucket("copies");
+        StorageClass coded = tiers.define("CODED", "ec-4+2", null, false);
+        putSmall(96);
+        group.tell(
+                GROUP,
+                new TierCommand.SetClasses(
+                        ref(bucket),
+                        objects.keySet().stream()
+                                .map(key -> ClassChange.of(
+                                        find(bucket, key, VersionSelector.LATEST)
+                                                .version(),
+                                        coded))
+                                .toList()));
+        finish(rewrites.moves(() -> hash -> true));
+        packLater();
+        List<String> keys = List.copyOf(objects.keySet());
+        for (int i = 0; i < keys.size(); i++) {
+            if (i % 4 != 0) {
+                delete(bucket, keys.get(i));
+                objects.remove(keys.get(i));
+            }
+        }
+        reclaim();
+        assertThat(bytesOnDisksPerByte()).isGreaterThan(5);
+
+        packLater();
+
+        assertThat(bytesOnDisksPerByte()).isLessThan(2);
+        put(bucket, "standard", SMALL);
+        packLater();
+        assertThat(slices(bucket, "standard")).extracting(ExtentSlice::volume).containsExactly(COPIES);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,6 +29,11 @@ public final class MemoryTierBucket implements TierBucket {
     public volatile boolean hasObjectLock;
     public volatile boolean isNamedInSettings;
     public final AtomicInteger reads = new AtomicInteger();
+
+    /** The objects that a rule of the remote has archived. Only the first kind shows that in a listing. */
+    public final Set<String> archived = ConcurrentHashMap.newKeySet();
+
+    public final Set<String> archivedUnlisted = ConcurrentHashMap.newKeySet();
 
     /** Is asked before and after each call. */
     public volatile BooleanSupplier fails = () -> false;
@@ -73,6 +79,9 @@ public final class MemoryTierBucket implements TierBucket {
         if (bytes == null) {
             throw new RemoteException(404, "NoSuchKey", "");
         }
+        if (archived.contains(name) || archivedUnlisted.contains(name)) {
+            throw new RemoteException(403, "InvalidObjectState", "");
+        }
         return Arrays.copyOfRange(bytes, (int) offset, (int) Math.min(bytes.length, offset + length));
     }
 
@@ -92,7 +101,7 @@ public final class MemoryTierBucket implements TierBucket {
         mayFail();
         return objects.tailMap(after, false).entrySet().stream()
                 .limit(PAGE)
-                .map(one -> new Listed(one.getKey(), one.getValue().length))
+                .map(one -> new Listed(one.getKey(), one.getValue().length, archived.contains(one.getKey())))
                 .toList();
     }
 

@@ -67,7 +67,21 @@ class TiersFormatTest {
                 "sweep":{"endedMillis":2,"heldObjects":3,"heldBytes":4},"recalledMillis":5,"problem":"p"}}""");
         Map<String, TierState> states = Map.of(
                 Tiers.idOf(COLD),
-                new TierState(new TierState.Claim("t", 1, true), new TierState.Sweep(2, 3, 4), 5, "p"));
+                new TierState(new TierState.Claim("t", 1, true), new TierState.Sweep(2, 3, 4), 5, "p", null, null));
+
+        assertThat(TierState.encode(states)).isEqualTo(golden);
+        assertThat(TierState.decode(golden)).isEqualTo(states);
+    }
+
+    @Test
+    void theLossesAndTheFailedMoveOfAState() {
+        ByteBuffer golden = StandardCharsets.UTF_8.encode("""
+                {"4000000000000001":{"claim":{"token":"","heldBeforeMillis":0,"rescuing":false},\
+                "sweep":{"endedMillis":0,"heldObjects":0,"heldBytes":0},"recalledMillis":0,"problem":"",\
+                "losses":{"lost":1,"archived":2},"failedMove":{"millis":3,"problem":"p"}}}""");
+        Map<String, TierState> states = Map.of(
+                Tiers.idOf(COLD),
+                TierState.NONE.withLosses(new TierState.Losses(1, 2)).withFailedMove(new TierState.FailedMove(3, "p")));
 
         assertThat(TierState.encode(states)).isEqualTo(golden);
         assertThat(TierState.decode(golden)).isEqualTo(states);

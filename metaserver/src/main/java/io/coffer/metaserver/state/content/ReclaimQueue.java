@@ -4,8 +4,10 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.reclaim.KeptReply;
 import io.coffer.common.metadata.reclaim.QueueReply;
 import io.coffer.common.metadata.reclaim.ReclaimBacklog;
+import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
@@ -14,6 +16,7 @@ import io.coffer.metaserver.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,6 +139,41 @@ public final class ReclaimQueue {
             }
         }
         return due;
+    }
+
+    /** After {@code rowLimit} rows the search stops at the end of a millisecond. */
+    public static KeptReply findKept(Reader reader, ReclaimQuery.FindKept q, int rowLimit) {
+        long now = QueueClock.now(reader);
+        long from = Math.max(Math.max(q.markMillis(), q.fromMillis()), head(reader, ReclaimRows.EXTENTS_HEAD));
+        if (from > now) {
+            return new KeptReply(List.of(), from, true);
+        }
+        Set<VolumeId> volumes = Set.copyOf(q.volumes());
+        List<ExtentSlice> found = new ArrayList<>();
+        long firstFound = Long.MAX_VALUE;
+        long last = from;
+        try (Rows<ExtentSlice> rows = reader.scan(
+                ReclaimRows.DUE_EXTENTS, ReclaimRows.extentsDueFrom(from), ReclaimRows.extentsDueFrom(after(now)))) {
+            for (int count = 0; rows.valid(); rows.next(), count++) {
+                long due = ReclaimRows.dueMillis(rows.key());
+                if (found.size() >= q.limit() || (count >= rowLimit && due > last)) {
+                    return new KeptReply(found, Math.min(firstFound, due), false);
+                }
+                ExtentSlice slice = rows.value();
+                if (volumes.contains(slice.volume())
+                        && (!q.onlyReplaced() || isReplaced(reader, slice, q.markMillis()))) {
+                    found.add(slice);
+                    firstFound = Math.min(firstFound, due);
+                }
+                last = due;
+            }
+        }
+        return new KeptReply(found, Math.min(firstFound, now), true);
+    }
+
+    private static boolean isReplaced(Reader reader, ExtentSlice queued, long markMillis) {
+        StoredExtent extent = reader.get(ContentRows.EXTENTS, ContentRows.extent(queued.extent()));
+        return extent != null && extent.isReplacedFor(markMillis);
     }
 
     /** Adds up the extents that came due since {@code fromMillis}. After {@code limit} rows it stops at the end of a millisecond. */

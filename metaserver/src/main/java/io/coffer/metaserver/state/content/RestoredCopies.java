@@ -58,6 +58,16 @@ public final class RestoredCopies {
         ReclaimQueue.add(tx, new ReleaseTask.RestoredCopy(kept.remote()), kept.expiresMillis());
     }
 
+    /** Drops a copy if it is that extent. Returns its expiry then, and otherwise 0. */
+    public static long dropLost(Transaction tx, ExtentId remote, ExtentId lost, long nowMillis) {
+        TierCommand.KeepCopy kept = tx.get(COPIES, row(remote));
+        if (kept == null || !copyOf(kept).extent().equals(lost)) {
+            return 0;
+        }
+        drop(tx, remote, nowMillis);
+        return kept.expiresMillis();
+    }
+
     /** Drops a copy, or waits again if it was prolonged. */
     public static void expire(Transaction tx, ExtentId remote, long nowMillis) {
         TierCommand.KeepCopy kept = tx.get(COPIES, row(remote));
@@ -78,7 +88,7 @@ public final class RestoredCopies {
                     tx,
                     copy.owner(),
                     copy.extent(),
-                    new StoredExtent(copy.volume(), copy.extentLength(), 0, 0),
+                    new StoredExtent(copy.volume(), copy.extentLength(), 0, 0).asReplaced(tx),
                     nowMillis);
         }
     }

@@ -10,10 +10,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param bucket null for a part
  * @param key empty for a part
+ * @param replaced whether the bytes live on in other content
  */
-public record Retired(@Nullable BucketId bucket, String key, Content content) {
+public record Retired(@Nullable BucketId bucket, String key, Content content, boolean replaced) {
+    public Retired(@Nullable BucketId bucket, String key, Content content) {
+        this(bucket, key, content, false);
+    }
+
     RowMessages.RetiredRow toRow() {
-        RowMessages.RetiredRow.Builder row = RowMessages.RetiredRow.newBuilder().setKey(key);
+        RowMessages.RetiredRow.Builder row =
+                RowMessages.RetiredRow.newBuilder().setKey(key).setReplaced(replaced);
         if (bucket != null) {
             row.setBucket(bucket.value());
         }
@@ -33,6 +39,7 @@ public record Retired(@Nullable BucketId bucket, String key, Content content) {
                         ? Content.Chain.fromRow(row.getChain())
                         : row.hasAssembly()
                                 ? new Content.Assembly(IdCodec.upload(row.getAssembly()))
-                                : new Content.Runs(StoredRun.fromRows(row.getRunsList())));
+                                : new Content.Runs(StoredRun.fromRows(row.getRunsList())),
+                row.getReplaced());
     }
 }

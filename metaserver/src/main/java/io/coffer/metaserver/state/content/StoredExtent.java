@@ -1,8 +1,11 @@
 package io.coffer.metaserver.state.content;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
+import io.coffer.metaserver.store.Transaction;
 import io.coffer.proto.metadata.RowMessages;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param dueMillis where on the queue; 0 while it is referenced
  * @param packedBy for a pack, the bucket for which it was written; otherwise null
  * @param liveBytes for a pack, the stored lengths of the runs that lie in it
+ * @param deletedMillis for a pack, the queue's time at which it last released a run that had not moved; otherwise 0
+ * @param replaced whether it is on the queue because its last run has moved to another copy
  */
 public record StoredExtent(
         VolumeId volume,
@@ -21,7 +26,9 @@ public record StoredExtent(
         long references,
         long dueMillis,
         @Nullable BucketId packedBy,
-        long liveBytes) {
+        long liveBytes,
+        long deletedMillis,
+        boolean replaced) {
     /** In place of the bucket of a pack that a restore has found. No bucket has this id, so only the weekly walk repacks it. */
     public static final BucketId RESTORED = new BucketId(Long.MAX_VALUE);
 
@@ -32,6 +39,16 @@ public record StoredExtent(
         if (references < 0 || references > 0 && dueMillis != 0) {
             throw new IllegalArgumentException("an extent with " + references + " references, due " + dueMillis);
         }
+    }
+
+    public StoredExtent(
+            VolumeId volume,
+            long length,
+            long references,
+            long dueMillis,
+            @Nullable BucketId packedBy,
+            long liveBytes) {
+        this(volume, length, references, dueMillis, packedBy, liveBytes, 0, false);
     }
 
     /** An extent that is not a pack. */
@@ -47,16 +64,56 @@ public record StoredExtent(
                 references + count,
                 0,
                 packedBy,
-                packedBy == null ? 0 : liveBytes + count * slice.extentLength());
+                packedBy == null ? 0 : liveBytes + count * slice.extentLength(),
+                deletedMillis,
+                false);
     }
 
     public StoredExtent withPackedBy(BucketId bucket) {
-        return new StoredExtent(volume, length, references, dueMillis, bucket, liveBytes);
+        return new StoredExtent(volume, length, references, dueMillis, bucket, liveBytes, deletedMillis, replaced);
     }
 
     public StoredExtent withReferences(long newReferences, long newDueMillis) {
         return new StoredExtent(
-                volume, length, newReferences, newDueMillis, packedBy, newReferences == 0 ? 0 : liveBytes);
+                volume,
+                length,
+                newReferences,
+                newDueMillis,
+                packedBy,
+                newReferences == 0 ? 0 : liveBytes,
+                deletedMillis,
+                replaced);
+    }
+
+    /** The row of a pack that has lost a run to a deletion. */
+    public StoredExtent withDeletion(Transaction tx, long nowMillis) {
+        return packedBy == null || !tellsReplaced(tx)
+                ? this
+                : new StoredExtent(
+                        volume,
+                        length,
+                        references,
+                        dueMillis,
+                        packedBy,
+                        liveBytes,
+                        QueueClock.at(tx, nowMillis),
+                        replaced);
+    }
+
+    /** The row for the queue, if the last user of the extent has its bytes elsewhere. */
+    public StoredExtent asReplaced(Transaction tx) {
+        return new StoredExtent(
+                volume, length, references, dueMillis, packedBy, liveBytes, deletedMillis, tellsReplaced(tx));
+    }
+
+    /** Whether the rows of a group tell replaced bytes from deleted ones. */
+    public static boolean tellsReplaced(Transaction tx) {
+        return ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS);
+    }
+
+    /** Whether all bytes that a backup with this mark may name have later copies. A pack may still hold objects that were deleted since. */
+    boolean isReplacedFor(long markMillis) {
+        return replaced && deletedMillis < markMillis;
     }
 
     RowMessages.ExtentRow toRow() {
@@ -67,6 +124,8 @@ public record StoredExtent(
                 .setDueMillis(dueMillis)
                 .setPackedBy(packedBy == null ? 0 : packedBy.value())
                 .setLiveBytes(liveBytes)
+                .setDeletedMillis(deletedMillis)
+                .setReplaced(replaced)
                 .build();
     }
 
@@ -77,6 +136,8 @@ public record StoredExtent(
                 row.getReferences(),
                 row.getDueMillis(),
                 row.getPackedBy() == 0 ? null : new BucketId(row.getPackedBy()),
-                row.getLiveBytes());
+                row.getLiveBytes(),
+                row.getDeletedMillis(),
+                row.getReplaced());
     }
 }

@@ -2,16 +2,21 @@ package io.coffer.metaserver.state.content;
 
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.tier.TierExtents;
+import io.coffer.common.metadata.tier.TierQuery;
 import io.coffer.common.metadata.tier.TierUsage;
 import io.coffer.common.metadata.tier.VersionRestore;
 import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.ScalarRows;
 import io.coffer.metaserver.store.Table;
 import io.coffer.metaserver.store.Transaction;
 import io.coffer.proto.metadata.TierMessages;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.zip.CRC32C;
 
@@ -80,6 +85,24 @@ public final class TierRows {
         if (extent.volume().isTier()) {
             count(tx, extent.volume().value(), new TierUsage(used, used * extent.length(), deleting, 0, 0));
         }
+    }
+
+    /** @param limit of the extents that are read */
+    public static TierExtents extents(Reader reader, TierQuery.ListTierExtents q, int limit) {
+        List<TierExtents.Extent> found = new ArrayList<>();
+        byte[] from = q.after() == null ? new byte[0] : Keys.after(ContentRows.extent(q.after()));
+        try (Rows<StoredExtent> rows = reader.scan(ContentRows.EXTENTS, from, null)) {
+            for (int count = 1; rows.valid(); rows.next(), count++) {
+                StoredExtent extent = rows.value();
+                if (extent.references() > 0 && extent.volume().equals(q.tier())) {
+                    found.add(new TierExtents.Extent(ContentRows.extentId(rows.key()), extent.length()));
+                }
+                if (count == limit) {
+                    return new TierExtents(found, ContentRows.extentId(rows.key()));
+                }
+            }
+        }
+        return new TierExtents(found, null);
     }
 
     static byte[] row(byte part, long... numbers) {

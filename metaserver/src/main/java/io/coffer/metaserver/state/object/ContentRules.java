@@ -253,7 +253,7 @@ public final class ContentRules {
         retire(
                 tx,
                 stamp.tick(),
-                new Retired(null, "", content),
+                new Retired(null, "", content, StoredExtent.tellsReplaced(tx)),
                 stamp.nowMillis() + StateLimits.RETIRE_GRACE.toMillis());
     }
 
@@ -270,7 +270,7 @@ public final class ContentRules {
     /** Gives up the content of a version that another group serves. Running downloads continue there, so it needs no grace. */
     public void discard(Transaction tx, Stamp stamp, Content content) {
         if (content instanceof Content.Runs runs) {
-            release(tx, runs, stamp.nowMillis());
+            release(tx, runs, false, stamp.nowMillis());
         } else {
             retire(tx, stamp.tick(), new Retired(null, "", content), stamp.nowMillis());
         }
@@ -286,28 +286,32 @@ public final class ContentRules {
         }
     }
 
-    /** Releases runs for good: extents that nothing else lies in go onto the queue, to be deleted now. */
-    public void release(Transaction tx, Content.Runs content, long nowMillis) {
+    /**
+     * Releases runs for good: extents that nothing else lies in go onto the queue, to be deleted now.
+     *
+     * @param haveMoved whether the runs have moved to other copies of their bytes
+     */
+    public void release(Transaction tx, Content.Runs content, boolean haveMoved, long nowMillis) {
         deleteInline(tx, content);
         for (StoredRun run : content.runs()) {
             if (run instanceof StoredRun.InExtent(ExtentSlice slice)) {
-                release(tx, slice, nowMillis);
+                release(tx, slice, haveMoved, nowMillis);
             }
         }
     }
 
-    private void release(Transaction tx, ExtentSlice stored, long nowMillis) {
+    private void release(Transaction tx, ExtentSlice stored, boolean hasMoved, long nowMillis) {
         ExtentId id = Forwards.release(tx, stored);
         StoredExtent extent = requireExtent(tx, id);
         if (extent.references() != 1) {
-            StoredExtent left = extent.plusRun(stored, -1);
+            StoredExtent left = (hasMoved ? extent : extent.withDeletion(tx, nowMillis)).plusRun(stored, -1);
             tx.put(ContentRows.EXTENTS, ContentRows.extent(id), left);
             if (left.packedBy() != null && 2 * left.liveBytes() < left.length()) {
                 RewriteRows.countChange(tx, left.packedBy());
             }
             return;
         }
-        ReclaimQueue.add(tx, self, id, extent, nowMillis);
+        ReclaimQueue.add(tx, self, id, hasMoved ? extent.asReplaced(tx) : extent, nowMillis);
         if (extent.volume().isTier()) {
             TierRows.countExtent(tx, extent, -1, 1);
             RestoredCopies.drop(tx, id, nowMillis);

@@ -65,14 +65,16 @@ public final class ObjectQueries {
                 version.toObjectVersion(q.key(), found.latest()),
                 bytes.offset(),
                 bytes.length(),
-                version.provenance().absent() ? List.of() : runs(reader, version.content(), bytes),
+                version.provenance().absent() ? List.of() : runs(reader, version.content(), bytes, q.skipCopies()),
                 bytes.part());
     }
 
     /** The runs of the window as far as one answer goes; at least one, unless the window is empty. */
-    private static List<DataRun> runs(Reader reader, Content content, Bytes bytes) {
+    private static List<DataRun> runs(Reader reader, Content content, Bytes bytes, boolean skipCopies) {
         List<DataRun> runs = ContentReader.read(reader, content, bytes.offset(), bytes.window(), BOUNDS);
-        runs.replaceAll(run -> RestoredCopies.resolve(reader, run));
+        if (!skipCopies) {
+            runs.replaceAll(run -> RestoredCopies.resolve(reader, run));
+        }
         return runs;
     }
 
@@ -127,13 +129,14 @@ public final class ObjectQueries {
         if (content == null) {
             throw new RefusedException(Refusal.NO_SUCH_KEY);
         }
-        return readRuns(reader, content, q.offset(), q.length());
+        return readRuns(reader, content, q.offset(), q.length(), q.skipCopies());
     }
 
     /** The runs of a range of any content, cut at its end, as far as one answer goes. */
-    public static RunsReply readRuns(Reader reader, Content content, long offset, long length) throws RefusedException {
+    public static RunsReply readRuns(Reader reader, Content content, long offset, long length, boolean skipCopies)
+            throws RefusedException {
         Bytes bytes = Bytes.of(offset, length, ContentReader.length(reader, content));
-        return new RunsReply(runs(reader, content, bytes));
+        return new RunsReply(runs(reader, content, bytes, skipCopies));
     }
 
     /** Returns the content of a version that exists or was recently deleted, even if its partition was deleted too. */

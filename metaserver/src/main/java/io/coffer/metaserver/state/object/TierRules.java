@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.object;
 
+import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
@@ -8,7 +9,9 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.identity.CountReply;
+import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.RunsReply;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.rewrite.ListRevisits;
 import io.coffer.common.metadata.rewrite.RevisitsReply;
@@ -20,6 +23,7 @@ import io.coffer.common.metadata.tier.TierQuery;
 import io.coffer.common.metadata.tier.TierUsage;
 import io.coffer.common.metadata.tier.VersionRestore;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.MoveQueue;
@@ -52,7 +56,8 @@ public final class TierRules {
                 return begin(
                         PartitionScope.enter(
                                 tx, stamp, c.partition(), c.restore().key()),
-                        c.restore());
+                        c.restore(),
+                        c.repair());
             }
             case TierCommand.KeepCopy c -> {
                 return new CountReply(keep(tx, stamp, c) ? 1 : 0);
@@ -72,6 +77,9 @@ public final class TierRules {
             case TierQuery.ListRestores q -> pending(reader, q);
             case TierQuery.GetRestore q ->
                 new RestoresReply(restoreOf(reader, q).stream().toList());
+            case TierQuery.GetCopy(ExtentSlice remote) ->
+                new RunsReply(List.of(RestoredCopies.resolve(reader, new DataRun.ExtentRun(remote))));
+            case TierQuery.ListTierExtents q -> TierRows.extents(reader, q, StateLimits.SCANNED_EXTENTS);
             case TierQuery.GetTierUsage(long tier) ->
                 TierRows.usage(reader, 0).plus(tier == 0 ? TierUsage.NONE : TierRows.usage(reader, tier));
         };
@@ -106,7 +114,7 @@ public final class TierRules {
         return version == null || version.deleteMarker() ? null : version;
     }
 
-    private static Reply begin(PartitionScope scope, VersionRestore wish) throws RefusedException {
+    private static Reply begin(PartitionScope scope, VersionRestore wish, boolean isRepair) throws RefusedException {
         if (!wish.bucket().equals(scope.bucket()) || wish.days() < 1 || wish.expiresMillis() < 1) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a restore of this bucket");
         }
@@ -117,6 +125,10 @@ public final class TierRules {
             throw new RefusedException(Refusal.NO_SUCH_VERSION);
         }
         Optional<VersionRestore> before = restoreOf(tx, scope.stamp(), wish);
+        if (isRepair) {
+            before.filter(restore -> !restore.isOngoing()).ifPresent(restore -> queue(tx, restore));
+            return new RestoresReply(before.stream().toList());
+        }
         if (before.isEmpty()) {
             versions.replace(version, ObjectChange.Kind.RESTORE_BEGUN);
         } else if (before.get().isOngoing()) {
@@ -124,12 +136,16 @@ public final class TierRules {
         } else {
             markRestored(tx, scope.stamp(), wish);
         }
+        queue(tx, wish);
+        return new RestoresReply(before.stream().toList());
+    }
+
+    private static void queue(Transaction tx, VersionRestore wish) {
         byte[] row = TierRows.pending(wish.bucket(), TierRows.slot(wish.key(), wish.version()));
         if (tx.get(TierRows.RESTORES, row) == null) {
             TierRows.count(tx, 0, new TierUsage(0, 0, 0, 0, 1));
         }
         tx.put(TierRows.RESTORES, row, wish.until(0));
-        return new RestoresReply(before.stream().toList());
     }
 
     private static void finish(Transaction tx, Stamp stamp, TierCommand.FinishRestore c) throws RefusedException {
@@ -178,6 +194,9 @@ public final class TierRules {
     private static boolean keep(Transaction tx, Stamp stamp, TierCommand.KeepCopy c) throws RefusedException {
         StoredExtent remote = tx.get(ContentRows.EXTENTS, ContentRows.extent(c.remote()));
         ExtentSlice copy = c.copy();
+        ExtentId lost = c.lost();
+        long formerExpiry =
+                copy == null || lost == null ? 0 : RestoredCopies.dropLost(tx, c.remote(), lost, stamp.nowMillis());
         if (remote == null
                 || remote.references() == 0
                 || c.expiresMillis() <= stamp.nowMillis()
@@ -196,7 +215,7 @@ public final class TierRules {
         }
         ContentRules.requireYoung(stamp, copy.extent());
         VolumeFences.admit(tx, copy.volume());
-        RestoredCopies.add(tx, c);
+        RestoredCopies.add(tx, new TierCommand.KeepCopy(c.remote(), copy, Math.max(formerExpiry, c.expiresMillis())));
         return true;
     }
 

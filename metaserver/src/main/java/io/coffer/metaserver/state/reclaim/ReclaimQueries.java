@@ -37,6 +37,10 @@ public final class ReclaimQueries {
                 checkCount(q.limit());
                 yield new ReclaimReply(ReclaimQueue.postponed(reader, q.volume(), q.after(), q.limit()));
             }
+            case ReclaimQuery.FindKept q -> {
+                checkCount(q.limit());
+                yield ReclaimQueue.findKept(reader, q, StateLimits.SCANNED_EXTENTS);
+            }
             case ReclaimQuery.MeasureQueue q ->
                 ReclaimQueue.measure(reader, q.fromMillis(), StateLimits.SCANNED_EXTENTS);
             case ReclaimQuery.FindUsedVolumes q -> usedVolumes(reader, q, StateLimits.SCANNED_EXTENTS);

@@ -154,14 +154,14 @@ public final class ReclaimRules {
                 throw new InvariantViolation("retired content " + id + " is missing");
             }
             tx.delete(ContentRows.RETIRED, Keys.number(id));
-            release(retired.content());
+            release(retired.content(), retired.replaced());
             return true;
         }
 
-        private void release(Content content) {
+        private void release(Content content, boolean isReplaced) {
             switch (content) {
                 case Content.Runs runs -> {
-                    contents.release(tx, runs, stamp.nowMillis());
+                    contents.release(tx, runs, isReplaced, stamp.nowMillis());
                     done(Math.max(1, runs.runs().size()));
                 }
                 case Content.Assembly(UploadId upload) -> {
@@ -196,7 +196,7 @@ public final class ReclaimRules {
                     return true;
                 }
                 tx.delete(ContentRows.PIECES, ContentRows.piece(chain, last));
-                release(piece.content());
+                release(piece.content(), false);
                 last = piece.offset();
                 // This one is the last now. A search for pieces behind it would step over all that were deleted.
                 piece = last > 0 ? ChainRules.unreferenced(tx, chain, last) : null;
@@ -226,7 +226,7 @@ public final class ReclaimRules {
                 finished = !rows.valid();
             }
             for (int i = 0; i < numbers.size(); i++) {
-                contents.release(tx, parts.get(i), stamp.nowMillis());
+                contents.release(tx, parts.get(i), false, stamp.nowMillis());
                 tx.delete(ContentRows.PARTS, ContentRows.part(upload, numbers.get(i)));
                 done(Math.max(1, parts.get(i).runs().size()));
             }

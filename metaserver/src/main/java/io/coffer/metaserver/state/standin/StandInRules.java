@@ -64,6 +64,7 @@ public final class StandInRules {
                 new StoredExtent(volume, copies.length(), copies.references(), 0));
         tx.put(StandInRows.FORWARDS, StandInRows.forward(id), new Forward(coded, volume, copies.references()));
         StandInQueue.remove(tx, id);
-        ReclaimQueue.add(tx, standIn.owner(), id, copies, nowMillis + StateLimits.RETIRE_GRACE.toMillis());
+        ReclaimQueue.add(
+                tx, standIn.owner(), id, copies.asReplaced(tx), nowMillis + StateLimits.RETIRE_GRACE.toMillis());
     }
 }

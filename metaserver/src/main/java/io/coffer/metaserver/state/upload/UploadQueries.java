@@ -48,7 +48,7 @@ public final class UploadQueries {
         if (part == null) {
             throw new RefusedException(Refusal.NO_SUCH_PART);
         }
-        return ObjectQueries.readRuns(reader, part.content(), q.offset(), q.length());
+        return ObjectQueries.readRuns(reader, part.content(), q.offset(), q.length(), false);
     }
 
     public static Reply objectParts(Reader reader, ListObjectParts q) throws RefusedException {

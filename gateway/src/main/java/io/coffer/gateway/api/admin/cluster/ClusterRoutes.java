@@ -68,6 +68,9 @@ public final class ClusterRoutes {
                                 Field.name("bucket", "Only this bucket."),
                                 Field.text("prefix", "Only keys of that bucket that begin with this prefix."),
                                 Field.flag("quick", "Checks that chunks exist, without reading them."),
+                                Field.flag(
+                                        "readTiers",
+                                        "Reads the objects in remote tiers in full, instead of only the end of each."),
                                 Field.text("after", "The field next of the previous page."))
                         .lenient()
                         .answers(VerifyOperations.VerifiedPage.class, verify::verify));

@@ -39,6 +39,7 @@ final class VerificationOperations {
             String bucket,
             String prefix,
             boolean quick,
+            boolean readTiers,
             String started,
             String due,
             long lateSeconds,
@@ -60,6 +61,9 @@ final class VerificationOperations {
                                 Field.name("bucket", "Only this bucket."),
                                 Field.text("prefix", "Only keys of that bucket that begin with this prefix."),
                                 Field.flag("quick", "Checks that chunks exist, without reading them."),
+                                Field.flag(
+                                        "readTiers",
+                                        "Reads the objects in remote tiers in full, instead of only the end of each."),
                                 Field.count(
                                         "parallel",
                                         "The objects that each gateway checks at once, from 1 to 16. The default is 8."),
@@ -109,6 +113,7 @@ final class VerificationOperations {
                 scope.bucket(),
                 scope.prefix(),
                 scope.quick(),
+                scope.readsTiers(),
                 Times.text(status.run().startedMillis()),
                 Times.text(status.run().dueMillis()),
                 status.late().toSeconds(),

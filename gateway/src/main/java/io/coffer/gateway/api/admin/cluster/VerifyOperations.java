@@ -101,8 +101,14 @@ final class VerifyOperations {
     }
 
     static VerifyScope scope(AdminRequest request) throws AdminException {
-        VerifyScope scope =
-                new VerifyScope(request.optional("bucket"), request.optional("prefix"), request.flag("quick"));
+        VerifyScope scope = new VerifyScope(
+                request.optional("bucket"),
+                request.optional("prefix"),
+                request.flag("quick"),
+                request.flag("readTiers") ? true : null);
+        if (scope.quick() && scope.readsTiers()) {
+            throw AdminException.invalid("a quick verification cannot read remote tiers in full");
+        }
         if (scope.bucket().isEmpty() && !scope.prefix().isEmpty()) {
             throw AdminException.invalid("'prefix' needs a 'bucket'");
         }

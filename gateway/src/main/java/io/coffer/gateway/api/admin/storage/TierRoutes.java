@@ -28,7 +28,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The routes for storage classes. A remote tier receives the data of all accounts, so only FULL operators define one. */
@@ -37,7 +36,6 @@ public final class TierRoutes {
     private static final String ONE = "tiers/{class}";
     private static final Pattern BUCKET = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{1,254}");
     private static final Pattern PREFIX = Pattern.compile("([A-Za-z0-9_-][A-Za-z0-9._-]{0,63}/){0,8}");
-    private static final Set<String> REMOTE_ARCHIVES = Set.of("GLACIER", "DEEP_ARCHIVE");
 
     private final MetadataService metadata;
     private final Tiers tiers;
@@ -80,6 +78,12 @@ public final class TierRoutes {
             long heldObjects,
 
             long heldBytes,
+
+            @Meaning("The remote objects that versions need, and that the last sweep has found lost or archived.")
+            long unreadableObjects,
+
+            @Meaning("The reason why moves into or out of the class fail; empty if none does.")
+            String failingMoves,
 
             @Meaning("The reason why the tier cannot be used; empty if there is none.")
             String problem) {}
@@ -145,7 +149,7 @@ public final class TierRoutes {
                                 "SweepTier",
                                 "POST " + ONE + "/sweep",
                                 Access.FULL,
-                                "Searches a remote tier for orphans now.")
+                                "Searches a remote tier for orphans, and for lost and archived objects, now.")
                         .body(Field.flag("deleteHeld", "Whether to delete the held objects too."))
                         .does(routes::sweep),
                 Route.route(
@@ -194,6 +198,10 @@ public final class TierRoutes {
                 usage.deleting(),
                 known.sweep().heldObjects(),
                 known.sweep().heldBytes(),
+                known.losses() == null
+                        ? 0
+                        : known.losses().lost() + known.losses().archived(),
+                known.failedMove() == null ? "" : known.failedMove().problem(),
                 known.problem());
     }
 
@@ -254,7 +262,8 @@ public final class TierRoutes {
                     "the place must be REMOTE/BUCKET or REMOTE/BUCKET/PREFIX, with letters, digits and ._- between the slashes");
         }
         String remoteClass = request.optional("remoteClass");
-        if (!remoteClass.isEmpty() && (!StorageClasses.isName(remoteClass) || REMOTE_ARCHIVES.contains(remoteClass))) {
+        if (!remoteClass.isEmpty()
+                && (!StorageClasses.isName(remoteClass) || StorageClasses.isRemoteArchive(remoteClass))) {
             throw AdminException.invalid(
                     "the remote class must be one whose objects can be read at once, such as STANDARD_IA or GLACIER_IR");
         }
