@@ -78,7 +78,7 @@
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <aws-sdk-v1.version>1.12.797</aws-sdk-v1.version>
-    <!-- The newest whose CRT client is on Central. -->
+    <!-- The newest whose modules are all on Central. docs/internals/extending.md has the steps of an update. -->
     <aws-sdk-v2.version>2.59.7</aws-sdk-v2.version>
     <jmh.version>1.37</jmh.version>
     <junit.version>6.1.3</junit.version>
