@@ -63,7 +63,6 @@
     <!-- The newest whose native libraries are on Central. -->
     <netty.version>4.2.18.Final</netty.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
-    <paho.version>1.2.5</paho.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.36.2</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
@@ -367,11 +366,6 @@
             <artifactId>netty-codec</artifactId>
           </exclusion>
         </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.eclipse.paho</groupId>
-        <artifactId>org.eclipse.paho.client.mqttv3</artifactId>
-        <version>${paho.version}</version>
       </dependency>
       <dependency>
         <groupId>com.nimbusds</groupId>

@@ -11,6 +11,7 @@
   <logger name="software.amazon.awssdk" level="OFF"/>
   <logger name="org.apache.hc" level="OFF"/>
   <logger name="com.rabbitmq" level="OFF"/>
+  <logger name="com.hivemq" level="OFF"/>
   <!-- The SSH server warns of every broken connection, which any client can cause. -->
   <logger name="org.apache.sshd" level="OFF"/>
   <root level="WARN">

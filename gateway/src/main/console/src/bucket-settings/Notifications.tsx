@@ -55,6 +55,11 @@ export function Notifications() {
             .map(({ target, waiting, failure }) => (
               <Warning key={target}>{t.stuck(target, count(waiting), sentence(failure))}</Warning>
             ))}
+          {backlogs
+            .filter(({ setAside }) => setAside > 0)
+            .map(({ target, setAside }) => (
+              <Warning key={target}>{t.setAsideFor(target, count(setAside))}</Warning>
+            ))}
         </>
       )}
     </SettingCard>

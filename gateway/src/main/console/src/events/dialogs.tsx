@@ -1,4 +1,14 @@
-import { Button, Group, NativeSelect, PasswordInput, SimpleGrid, Text, Textarea, TextInput } from "@mantine/core";
+import {
+  Button,
+  Checkbox,
+  Group,
+  NativeSelect,
+  PasswordInput,
+  SimpleGrid,
+  Text,
+  Textarea,
+  TextInput,
+} from "@mantine/core";
 import { useState } from "react";
 import { answer } from "../api/admin";
 import { Snippet, shell } from "../ui/Command";
@@ -22,6 +32,7 @@ export function AddTarget({ owner, onClose }: { owner: Owner; onClose: () => voi
     password: "",
     ca: "",
   });
+  const [setAside, setSetAside] = useState(false);
   const [secret, setSecret] = useState<string>();
   const { name, accounts, ...definition } = form;
   const field = (member: keyof typeof form) => ({
@@ -29,7 +40,7 @@ export function AddTarget({ owner, onClose }: { owner: Owner; onClose: () => voi
     onChange: (event: { target: { value: string } }) => setForm({ ...form, [member]: event.target.value }),
   });
   const save = async () => {
-    const { signingSecret } = await answer(OWNERS[owner].put(name.trim(), definition, accounts));
+    const { signingSecret } = await answer(OWNERS[owner].put(name.trim(), { ...definition, setAside }, accounts));
     if (signingSecret) setSecret(signingSecret);
     else onClose();
   };
@@ -52,6 +63,7 @@ export function AddTarget({ owner, onClose }: { owner: Owner; onClose: () => voi
     accounts !== "" && ["--for", accounts],
     form.user ? ["--user", form.user] : form.password !== "" && "--token",
     form.ca !== "" && ["--target-ca", "ca.pem"],
+    setAside && "--set-aside",
   );
   return (
     <FormDialog
@@ -77,6 +89,28 @@ export function AddTarget({ owner, onClose }: { owner: Owner; onClose: () => voi
         <PasswordInput label={t.password} autoComplete="new-password" {...field("password")} />
       </SimpleGrid>
       <Textarea label={t.ca} rows={3} {...field("ca")} />
+      <Checkbox
+        label={t.setsAside}
+        description={t.setsAsideHint}
+        checked={setAside}
+        onChange={(event) => setSetAside(event.currentTarget.checked)}
+      />
+    </FormDialog>
+  );
+}
+
+export function DiscardEvents({ owner, name, onClose }: { owner: Owner; name: string; onClose: () => void }) {
+  return (
+    <FormDialog
+      title={t.discard}
+      submit={common.remove}
+      destructive
+      confirmWith={name}
+      onClose={onClose}
+      onSubmit={() => OWNERS[owner].discard(name)}
+      command={shell(OWNERS[owner].command("discard"), name)}
+    >
+      <Text size="sm">{t.discardText}</Text>
     </FormDialog>
   );
 }

@@ -2,6 +2,7 @@ import { Button, Menu, Text } from "@mantine/core";
 import { CircleCheck, Webhook } from "lucide-react";
 import { type Schema, useAdmin } from "../api/admin";
 import { type Rows, rowsOf } from "../api/queries";
+import { Warning } from "../bucket-settings/fields";
 import { bytes, count } from "../language/format";
 import { useSession } from "../session/useSession";
 import { CopyIcon } from "../ui/Command";
@@ -13,8 +14,8 @@ import { Page, Section } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
 import { Name, Time } from "../ui/values";
-import { AddTarget, RemoveTarget } from "./dialogs";
-import { OWNERS, type Owner, useUsableTargets } from "./targets";
+import { AddTarget, DiscardEvents, RemoveTarget } from "./dialogs";
+import { OWNERS, type Owner, resend, useUsableTargets } from "./targets";
 import { t } from "./texts";
 
 type Target = Schema["ListedEventTarget"];
@@ -50,6 +51,13 @@ function Targets({ owner, rows }: { owner: Owner; rows: Rows<Target> }) {
     ({ name }) => (
       <>
         <Menu.Item onClick={() => act(() => OWNERS[owner].test(name), t.acknowledged)}>{t.sendTest}</Menu.Item>
+        <Menu.Item onClick={() => act(() => resend(owner, name), t.resent)}>{t.resend}</Menu.Item>
+        <Menu.Item
+          color="red"
+          onClick={() => open((close) => <DiscardEvents owner={owner} name={name} onClose={close} />)}
+        >
+          {t.discard}
+        </Menu.Item>
         <Menu.Item
           color="red"
           onClick={() => open((close) => <RemoveTarget owner={owner} name={name} onClose={close} />)}
@@ -85,6 +93,7 @@ function Targets({ owner, rows }: { owner: Owner; rows: Rows<Target> }) {
           { ...menu, cell: (target) => changes && target.owner === owner && menu.cell(target) },
         ]}
       />
+      {rows.items?.map(({ arn, name, warning }) => warning && <Warning key={arn}>{`${name}: ${warning}`}</Warning>)}
       {dialog}
     </Section>
   );
@@ -107,6 +116,7 @@ function Backlog() {
           { title: t.target, cell: ({ target }) => <Name>{target}</Name> },
           { title: t.waiting, width: 100, alignRight: true, cell: ({ waiting }) => count(waiting) },
           { title: t.lost, width: 100, alignRight: true, wideOnly: true, cell: ({ lost }) => count(lost) },
+          { title: t.setAside, width: 130, alignRight: true, cell: ({ setAside }) => count(setAside) },
           { title: t.oldest, width: 140, wideOnly: true, cell: ({ oldest }) => <Time at={oldest} /> },
           {
             title: t.failure,

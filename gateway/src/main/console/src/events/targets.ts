@@ -1,5 +1,7 @@
-import { admin, useAdmin } from "../api/admin";
+import { admin, answer, useAdmin } from "../api/admin";
+import { count } from "../language/format";
 import { shell } from "../ui/Command";
+import { t } from "./texts";
 
 export interface Definition {
   url: string;
@@ -7,6 +9,7 @@ export interface Definition {
   user: string;
   password: string;
   ca: string;
+  setAside: boolean;
 }
 
 const ofCluster = (target: string) => ({ params: { path: { target } } });
@@ -18,6 +21,9 @@ export const OWNERS = {
     put: (name: string, body: Definition, accounts: string) =>
       admin.PUT("/v1/event-targets/{target}", { ...ofCluster(name), body: { ...body, accounts } }),
     test: (name: string) => admin.POST("/v1/event-targets/{target}/test", ofCluster(name)),
+    resend: (name: string, after: string) =>
+      admin.POST("/v1/event-targets/{target}/resend", { ...ofCluster(name), body: { after } }),
+    discard: (name: string) => admin.DELETE("/v1/event-targets/{target}/set-aside", ofCluster(name)),
     remove: (name: string) => admin.DELETE("/v1/event-targets/{target}", ofCluster(name)),
     command: (verb: string) => shell("coffer admin event", verb),
   },
@@ -25,12 +31,29 @@ export const OWNERS = {
     put: (name: string, body: Definition) =>
       admin.PUT("/v1/accounts/{account}/event-targets/{target}", { ...ofAccount(name), body }),
     test: (name: string) => admin.POST("/v1/accounts/{account}/event-targets/{target}/test", ofAccount(name)),
+    resend: (name: string, after: string) =>
+      admin.POST("/v1/accounts/{account}/event-targets/{target}/resend", { ...ofAccount(name), body: { after } }),
+    discard: (name: string) => admin.DELETE("/v1/accounts/{account}/event-targets/{target}/set-aside", ofAccount(name)),
     remove: (name: string) => admin.DELETE("/v1/accounts/{account}/event-targets/{target}", ofAccount(name)),
     command: (verb: string) => shell("coffer admin event", verb, "--account", "-"),
   },
 };
 
 export type Owner = keyof typeof OWNERS;
+
+/** Sends all events that were set aside, and fails if the target refuses any. */
+export async function resend(owner: Owner, name: string) {
+  let refused = 0;
+  let failure = "";
+  let after = "";
+  do {
+    const part = await answer(OWNERS[owner].resend(name, after));
+    refused += part.refused;
+    failure = part.failure || failure;
+    after = part.next;
+  } while (after);
+  if (refused > 0) throw new Error(t.stillRefused(count(refused), failure));
+}
 
 /** The targets that the buckets of the signed-in account may use. */
 export function useUsableTargets() {

@@ -23,6 +23,7 @@ const PAGES: Partial<Record<Alarm["kind"], typeof HARDWARE>> = {
   CERTIFICATE_EXPIRED: CERTIFICATES,
   CERTIFICATE_EXPIRING: CERTIFICATES,
   CERTIFICATE_ORDER_FAILED: CERTIFICATES,
+  EVENTS_SET_ASIDE: { label: t.open.events, path: "/events" },
   JOB_FAILING: JOBS,
   JOB_LATE: JOBS,
   QUOTA_NEARLY_FULL: { label: t.open.quotas, path: "/quotas" },

@@ -91,7 +91,7 @@ final class ArchitectureTest {
             Map.entry("Jakarta Mail", Set.of("jakarta.mail..", "org.eclipse.angus..")),
             Map.entry(
                     "broker clients",
-                    Set.of("org.apache.kafka..", "com.rabbitmq..", "io.nats..", "org.eclipse.paho..")),
+                    Set.of("org.apache.kafka..", "com.rabbitmq..", "io.nats..", "com.hivemq..", "io.reactivex..")),
             Map.entry("AWS SDK", Set.of("software.amazon.awssdk..", "org.apache.hc..")),
             Map.entry("Zstandard", Set.of("com.github.luben.zstd..")),
             Map.entry("Caffeine", Set.of("com.github.benmanes.caffeine..")),

@@ -11,10 +11,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.hivemq.client.mqtt.mqtt3.Mqtt3AsyncClient;
+import com.hivemq.client.mqtt.mqtt3.Mqtt3Client;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import io.coffer.common.suite.Suite;
+import io.coffer.it.CofferCommand;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.identity.Daemon;
@@ -28,6 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -36,14 +40,12 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import org.eclipse.paho.client.mqttv3.MqttClient;
-import org.eclipse.paho.client.mqttv3.MqttConnectOptions;
-import org.eclipse.paho.client.mqttv3.persist.MemoryPersistence;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Real brokers, each with TLS and a password, and MinIO's client. */
@@ -273,33 +275,141 @@ class BrokersIT {
         }
     }
 
+    /** The events for a target that refuses them all wait, although it may set single ones aside. */
+    private void waitsFor(Map<String, String> definition, String cause) {
+        Map<String, Object> optedIn = new HashMap<>(definition);
+        optedIn.put("setAside", true);
+        JsonNode target = target(store, optedIn);
+        assertThat(test(definition)).contains("TargetFailed", cause);
+        String bucket = store.newBucket();
+        store.s3()
+                .putBucketNotificationConfiguration(put -> put.bucket(bucket)
+                        .skipDestinationValidation(true)
+                        .notificationConfiguration(rules -> rules.queueConfigurations(
+                                rule(target, EventSetup.ALL).build())));
+        IntStream.range(0, OBJECTS).forEach(i -> put(store, bucket, "key-" + i));
+        await().atMost(Webhook.PATIENCE)
+                .untilAsserted(() -> assertThat(backlog(bucket)).contains(cause));
+        assertThat(backlog(bucket)).contains("\"waiting\":" + OBJECTS, "\"setAside\":0");
+    }
+
+    private static String backlog(String bucket) {
+        return store.admin("GET", "/v1/buckets/" + bucket + "/events").send().text();
+    }
+
+    @Test
+    void natsWithoutJetStream() throws Exception {
+        Daemon.assumeInstalled("/usr/sbin/nats-server", "nats-server");
+        String settings = file("core.conf", """
+                listen: 127.0.0.1:%d
+                tls { cert_file: "DIR/cert.pem", key_file: "DIR/key.pem" }
+                authorization { users = [{user: "%s", password: "%s", permissions: {publish: "events"}}] }
+                """.formatted(tlsPort, USER, PASSWORD));
+        try (Daemon _ = new Daemon(directory.resolve("core.log"), tlsPort, "/usr/sbin/nats-server", "-c", settings);
+                var connection = Nats.connect(new Options.Builder()
+                        .server("nats://127.0.0.1:" + tlsPort)
+                        .opentls()
+                        .userInfo(USER, PASSWORD)
+                        .build())) {
+            connection
+                    .createDispatcher(message -> received.add(new String(message.getData(), StandardCharsets.UTF_8)))
+                    .subscribe("events");
+            connection.flush(Webhook.PATIENCE);
+            deliversTo("natss://%s/events?jetstream=false", () -> {});
+            waitsFor(
+                    definition("natss://%s/forbidden?jetstream=false", "localhost", PASSWORD), "Permissions Violation");
+        }
+    }
+
+    private AutoCloseable subscribeByMqtt() {
+        Mqtt3AsyncClient client = Mqtt3Client.builder()
+                .identifier("reader")
+                .serverHost("127.0.0.1")
+                .serverPort(port)
+                .buildAsync();
+        client.connectWith()
+                .simpleAuth()
+                .username(USER)
+                .password(PASSWORD.getBytes(StandardCharsets.UTF_8))
+                .applySimpleAuth()
+                .send()
+                .join();
+        client.subscribeWith()
+                .topicFilter("s3/events")
+                .callback(message -> received.add(new String(message.getPayloadAsBytes(), StandardCharsets.UTF_8)))
+                .send()
+                .join();
+        return () -> client.disconnect().join();
+    }
+
+    private static JsonNode admin(String... words) throws Exception {
+        return CofferCommand.admin(process.admin().toString(), words);
+    }
+
     @Test
     void mosquitto() throws Exception {
         Daemon.assumeInstalled("/usr/sbin/mosquitto", "mosquitto");
         run("mosquitto_passwd -b -c passwords " + USER + " '" + PASSWORD + "'");
+        file("acl", "user " + USER + "\ntopic s3/events\n");
         String settings = file("mosquitto.conf", """
                 user %s
                 password_file DIR/passwords
+                acl_file DIR/acl
+                max_packet_size 1400
                 listener %d 127.0.0.1
                 listener %d 127.0.0.1
                 certfile DIR/cert.pem
                 keyfile DIR/key.pem
                 """.formatted(System.getProperty("user.name"), port, tlsPort));
-        MqttConnectOptions options = new MqttConnectOptions();
-        options.setUserName(USER);
-        options.setPassword(PASSWORD.toCharArray());
         try (Daemon _ = new Daemon(directory.resolve("mosquitto.log"), tlsPort, "/usr/sbin/mosquitto", "-c", settings);
-                MqttClient client = new MqttClient("tcp://127.0.0.1:" + port, "reader", new MemoryPersistence())) {
-            client.connect(options);
-            client.subscribe(
-                    "s3/events",
-                    1,
-                    (_, message) -> received.add(new String(message.getPayload(), StandardCharsets.UTF_8)));
-            try {
-                deliversTo("mqtts://%s/s3/events", () -> {});
-            } finally {
-                client.disconnect();
-            }
+                AutoCloseable _ = subscribeByMqtt()) {
+            deliversTo("mqtts://%s/s3/events", () -> {});
+            assertThat(test(Map.of(
+                            "url", "mqtts://localhost:" + tlsPort + "/s3/events", "user", USER, "password", PASSWORD)))
+                    .as("the authority is unknown")
+                    .contains("TargetFailed");
+            waitsFor(definition("mqtts://%s/s3/forbidden", "localhost", PASSWORD), "NOT_AUTHORIZED");
+
+            // The first server is one at which the handshake fails.
+            String url = "mqtt://127.0.0.1:%d,127.0.0.1:%d/s3/events".formatted(tlsPort, port);
+            JsonNode target = target(store, Map.of("url", url, "user", USER, "password", PASSWORD, "setAside", true));
+            String bucket = bucketFor(store, target);
+            put(store, bucket, "long".repeat(250));
+            put(store, bucket, "short");
+            await().atMost(Webhook.PATIENCE)
+                    .untilAsserted(() -> assertThat(backlog(bucket)).contains("\"waiting\":0", "\"setAside\":1"));
+            assertThat(admin("event", "set-aside", target.path("name").asString())
+                            .toString())
+                    .contains("longlong", "larger than the broker allows");
+            assertThat(store.admin("GET", "/v1/health").send().text()).contains("EVENTS_SET_ASIDE");
+            assertThat(admin("event", "discard", target.path("name").asString())
+                            .path("discarded")
+                            .asInt())
+                    .isOne();
+            assertThat(store.admin("GET", "/v1/health").send().text()).doesNotContain("EVENTS_SET_ASIDE");
+        }
+    }
+
+    /** The MQTT port of NATS is such a broker. */
+    @Test
+    void aBrokerWithOnlyMqtt311() throws Exception {
+        Daemon.assumeInstalled("/usr/sbin/nats-server", "nats-server");
+        String settings = file("old.conf", """
+                server_name: old
+                listen: 127.0.0.1:%d
+                jetstream { store_dir: "DIR/old" }
+                mqtt { listen: 127.0.0.1:%d }
+                authorization { user: "%s", password: "%s" }
+                """.formatted(tlsPort, port, USER, PASSWORD));
+        try (Daemon _ = new Daemon(directory.resolve("old.log"), port, "/usr/sbin/nats-server", "-c", settings);
+                AutoCloseable _ = subscribeByMqtt()) {
+            JsonNode target = target(
+                    store,
+                    Map.of("url", "mqtt://127.0.0.1:" + port + "/s3/events", "user", USER, "password", PASSWORD));
+            put(store, bucketFor(store, target), "for-the-old-broker");
+            await().atMost(Webhook.PATIENCE).until(() -> received.toString().contains("for-the-old-broker"));
+            assertThat(admin("event", "targets").toString()).containsOnlyOnce("speaks only MQTT 3.1.1");
+            assertThat(process.output()).contains("speaks only MQTT 3.1.1");
         }
     }
 
@@ -319,7 +429,9 @@ class BrokersIT {
                     .contains("arn:minio:sqs::PRIMARY:webhook", "s3:ObjectCreated:*", "suffix=\".jpg\"");
             await().atMost(Webhook.PATIENCE).pollInterval(Duration.ofSeconds(1)).until(() -> {
                 put(store, bucket, "a%20b/c.jpg");
-                return Files.readString(watched).contains(bucket + "/a b/c.jpg");
+                put(store, bucket, "my%20notes");
+                String lines = Files.readString(watched);
+                return lines.contains(bucket + "/a b/c.jpg") && lines.contains(bucket + "/my notes");
             });
             assertThat(hook.awaitEvents(1)).containsOnly("s3:ObjectCreated:Put a+b%2Fc.jpg");
             run("mc event rm " + rule);

@@ -22,7 +22,7 @@ final class EventSetup {
         return new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
     }
 
-    static RawResponse tryTarget(Store store, String path, Map<String, String> definition) {
+    static RawResponse tryTarget(Store store, String path, Map<String, ?> definition) {
         return store.admin("PUT", "/v1/" + path)
                 .header("Content-Type", "application/json")
                 .body(JsonMapper.shared().writeValueAsString(definition))
@@ -30,7 +30,7 @@ final class EventSetup {
     }
 
     /** Adds a target of the cluster under a new name. */
-    static JsonNode target(Store store, Map<String, String> definition) {
+    static JsonNode target(Store store, Map<String, ?> definition) {
         return json(tryTarget(store, "event-targets/" + store.freshName(), definition));
     }
 

@@ -33,14 +33,14 @@ class ListenBucketNotificationIT {
                     BufferedReader lines = new BufferedReader(new InputStreamReader(answer, StandardCharsets.UTF_8));
                     assertThat(lines.readLine()).startsWith("HTTP/1.1 200");
                     put(store, bucket, "other");
-                    put(store, bucket, "new/later");
+                    put(store, bucket, "new/later%20on");
                     return lines.lines()
                             .limit(100)
                             .filter(line -> line.contains("eventName"))
                             .findFirst()
                             .orElseThrow();
                 });
-        assertThat(event).contains("\"key\":\"new%2Flater\"");
+        assertThat(event).contains("\"key\":\"new/later on\"");
     }
 
     @Test

@@ -22,6 +22,11 @@ public final class Webhook implements AutoCloseable {
     private final HttpServer server;
     private final Queue<Received> received = new ConcurrentLinkedQueue<>();
     private volatile int status = 200;
+    private boolean picksNext;
+    private boolean refusesPicked;
+
+    /** The event that was refused and is not acknowledged yet. It holds its place among the messages. */
+    private volatile String picked = "";
 
     record Received(Headers headers, String body) {
         JsonNode json() {
@@ -34,14 +39,43 @@ public final class Webhook implements AutoCloseable {
         server.createContext("/", exchange -> {
             try (exchange) {
                 String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-                int answer = status;
-                if (answer == 200) {
-                    received.add(new Received(exchange.getRequestHeaders(), body));
-                }
-                exchange.sendResponseHeaders(answer, -1);
+                exchange.sendResponseHeaders(receive(new Received(exchange.getRequestHeaders(), body)), -1);
             }
         });
         server.start();
+    }
+
+    private synchronized int receive(Received message) {
+        if (status != 200) {
+            return status;
+        }
+        if (picksNext
+                && picked.isEmpty()
+                && message.json().has("Records")
+                && received.stream().noneMatch(one -> one.body().equals(message.body()))) {
+            picksNext = false;
+            picked = message.body();
+            received.add(message);
+        }
+        if (message.body().equals(picked)) {
+            if (refusesPicked) {
+                return 422;
+            }
+            picked = "";
+        }
+        received.add(message);
+        return 200;
+    }
+
+    /** Refuses the next event each time it comes, until {@link #refuseNone}. Once acknowledged, it has the place of its first arrival. */
+    public synchronized void refuseNextEvent() {
+        picksNext = true;
+        refusesPicked = true;
+    }
+
+    public synchronized void refuseNone() {
+        picksNext = false;
+        refusesPicked = false;
     }
 
     public String url() {
@@ -52,17 +86,20 @@ public final class Webhook implements AutoCloseable {
         status = newStatus;
     }
 
-    public void forget() {
+    public synchronized void forget() {
+        picked = "";
         received.clear();
     }
 
     List<Received> received() {
-        return List.copyOf(received);
+        return received.stream()
+                .filter(message -> !message.body().equals(picked))
+                .toList();
     }
 
     /** The records in the order of their first arrival. */
     public List<JsonNode> records() {
-        return received.stream()
+        return received().stream()
                 .flatMap(message -> message.json().path("Records").valueStream())
                 .distinct()
                 .toList();

@@ -203,9 +203,12 @@ final class Checks {
                 }
             }
         }
+        scene.webhook.refuseNextEvent();
     }
 
+    /** The webhook refuses one event in each round. That event must be waiting or set aside, and so arrive now. */
     void awaitEvents() {
+        scene.webhook.refuseNone();
         for (Bucket bucket : watched()) {
             Waits.untilNone(
                     Promise.EVENTS.words,
@@ -214,6 +217,13 @@ final class Checks {
                             .map(JsonNode::toString)
                             .collect(Collectors.joining()));
         }
+        Waits.untilNone("the events that were set aside are resent", () -> {
+            JsonNode answer = store.admin("POST", "event-targets/hook/resend", Map.of());
+            if (answer.path("delivered").asInt() > 0) {
+                scene.journal.count("resend an event", true);
+            }
+            return store.list("event-targets/hook/set-aside").isEmpty() ? "" : answer.toString();
+        });
     }
 
     private static String kind(JsonNode record) {

@@ -102,7 +102,7 @@ final class Scene implements AutoCloseable {
         there.twin = here;
         model.buckets.forEach(bucket ->
                 bucket.createAt(bucket.site, bucket.site == store ? Operator.anyPolicy(random) : REMOTE_POLICY));
-        String target = store.admin("PUT", "event-targets/hook", Map.of("url", webhook.url()))
+        String target = store.admin("PUT", "event-targets/hook", Map.of("url", webhook.url(), "setAside", true))
                 .path("arn")
                 .asString();
         for (Bucket bucket : model.buckets) {
@@ -120,6 +120,7 @@ final class Scene implements AutoCloseable {
                         </QueueConfiguration></NotificationConfiguration>""".formatted(target));
             }
         }
+        webhook.refuseNextEvent();
     }
 
     void advanceClock(Duration step) {

@@ -102,6 +102,15 @@ public final class StateLimits {
     /** Entries of a change log that one command deletes: a few milliseconds of apply. */
     public static final int MAX_TRIMMED = 2000;
 
+    /** Changes of one log that one consumer may set aside. */
+    public static final int MAX_SET_ASIDE = 1000;
+
+    /** The same for all logs of a group. */
+    public static final int MAX_SET_ASIDE_IN_GROUP = 20_000;
+
+    /** Bytes of a change that is set aside: a message that has the longest key three times, with escapes. */
+    public static final int MAX_SET_ASIDE_BYTES = 32 << 10;
+
     /** Clients that watch one bucket at a time. */
     public static final int MAX_WATCHES = 32;
 

@@ -7,6 +7,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.metadata.BucketGroupCommand;
 import io.coffer.common.metadata.change.ChangeCommand;
+import io.coffer.common.metadata.change.RefusedChange;
 import io.coffer.common.metadata.change.Subscription;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.SetAllowance;
@@ -50,6 +51,14 @@ final class BookkeepingCommands {
                 ChangeCommand.AdvanceCursor.class,
                 () -> new ChangeCommand.AdvanceCursor(
                         BUCKET, "hook", 1, random.get().nextInt(1000), ""));
+        all.put(
+                ChangeCommand.SetChangeAside.class,
+                () -> new ChangeCommand.SetChangeAside(
+                        BUCKET, "hook", 1, new RefusedChange(random.get().nextInt(100), "", ByteBuffer.allocate(1))));
+        all.put(
+                ChangeCommand.DeleteSetAside.class,
+                () -> new ChangeCommand.DeleteSetAside(
+                        BUCKET, "hook", List.of(random.get().nextLong(100))));
         all.put(
                 ChangeCommand.WatchChanges.class,
                 () -> new ChangeCommand.WatchChanges(

@@ -78,6 +78,49 @@ public sealed interface ChangeCommand<R extends Reply> extends BucketGroupComman
     }
 
     /**
+     * Keeps a change for later, and advances the cursor to it in the same step. The refusals are those of {@link AdvanceCursor}, and ENTITY_IN_USE if
+     * the consumer or the group has set aside too many.
+     */
+    record SetChangeAside(BucketId bucket, String consumer, long holder, RefusedChange change)
+            implements ChangeCommand<ChangeCursor> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getSetChangeAsideBuilder()
+                    .setBucket(bucket.value())
+                    .setConsumer(consumer)
+                    .setHolder(holder)
+                    .setChange(change.toMessage());
+        }
+
+        public static SetChangeAside fromMessage(ChangeMessages.SetChangeAside m) {
+            return new SetChangeAside(
+                    new BucketId(m.getBucket()),
+                    m.getConsumer(),
+                    m.getHolder(),
+                    RefusedChange.fromMessage(m.getChange()));
+        }
+    }
+
+    /** Deletes changes that were set aside. It needs no lease, and passes over unknown numbers. */
+    record DeleteSetAside(BucketId bucket, String consumer, List<Long> numbers) implements ChangeCommand<Reply.Done> {
+        public DeleteSetAside {
+            numbers = List.copyOf(numbers);
+        }
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getDeleteSetAsideBuilder()
+                    .setBucket(bucket.value())
+                    .setConsumer(consumer)
+                    .addAllNumbers(numbers);
+        }
+
+        public static DeleteSetAside fromMessage(ChangeMessages.DeleteSetAside m) {
+            return new DeleteSetAside(new BucketId(m.getBucket()), m.getConsumer(), m.getNumbersList());
+        }
+    }
+
+    /**
      * Stores the progress of a consumer's work beside the entries, which ends its failure. Only the holder of its cursor may do so; the refusals are those of {@link AdvanceCursor}.
      *
      * @param definitionHash the hash code of the definition that it has followed. If that was replaced meanwhile, it is woken at once

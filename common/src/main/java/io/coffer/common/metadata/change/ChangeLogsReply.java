@@ -43,8 +43,9 @@ public record ChangeLogsReply(ChangeTotals totals, List<Log> logs, ByteBuffer ne
      * @param waiting the stored entries behind its cursor
      * @param lost the entries that were dropped before it had acknowledged them, and of which it has not been told yet
      * @param oldestMillis the time of the first waiting entry; 0 for none
+     * @param setAside the changes that it has passed and keeps for later
      */
-    public record Consumer(ChangeCursor cursor, long waiting, long lost, long oldestMillis) {
+    public record Consumer(ChangeCursor cursor, long waiting, long lost, long oldestMillis, long setAside) {
         public boolean isBehind() {
             return waiting > 0 || lost > 0;
         }
@@ -55,12 +56,17 @@ public record ChangeLogsReply(ChangeTotals totals, List<Log> logs, ByteBuffer ne
                     .setWaiting(waiting)
                     .setLost(lost)
                     .setOldestMillis(oldestMillis)
+                    .setSetAside(setAside)
                     .build();
         }
 
         private static Consumer fromMessage(ChangeMessages.ConsumerState m) {
             return new Consumer(
-                    ChangeCursor.fromMessage(m.getCursor()), m.getWaiting(), m.getLost(), m.getOldestMillis());
+                    ChangeCursor.fromMessage(m.getCursor()),
+                    m.getWaiting(),
+                    m.getLost(),
+                    m.getOldestMillis(),
+                    m.getSetAside());
         }
     }
 

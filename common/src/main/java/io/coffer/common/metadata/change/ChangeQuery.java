@@ -58,6 +58,21 @@ public sealed interface ChangeQuery<R extends Reply> extends BucketGroupQuery<R>
         }
     }
 
+    /** The changes behind a number that a consumer has set aside. It needs version 7 of the cluster. */
+    record ReadSetAside(BucketId bucket, String consumer, long after) implements ChangeQuery<SetAsidePage> {
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            envelope.getReadSetAsideBuilder()
+                    .setBucket(bucket.value())
+                    .setConsumer(consumer)
+                    .setAfter(after);
+        }
+
+        public static ReadSetAside fromMessage(ChangeMessages.ReadSetAside m) {
+            return new ReadSetAside(new BucketId(m.getBucket()), m.getConsumer(), m.getAfter());
+        }
+    }
+
     /** The log of one bucket, whether it is due or not. */
     record GetChangeLog(BucketId bucket) implements ChangeQuery<ChangeLogsReply> {
         @Override

@@ -10,6 +10,8 @@ import java.util.concurrent.TimeUnit;
  *
  * @param tick the time in microseconds since 1970, which rises with every change of a key
  * @param version the version that was made, changed or deleted
+ * @param storageClass the class after a transition, or that of a restored version; otherwise empty, as before version 7 of the cluster
+ * @param restoredUntilMillis the end of a completed restore; otherwise 0
  */
 public record ObjectChange(
         long tick,
@@ -21,7 +23,9 @@ public record ObjectChange(
         long size,
         String etag,
         String contentType,
-        Origin origin) {
+        Origin origin,
+        String storageClass,
+        long restoredUntilMillis) {
     /** The constants have the names of those in the message. */
     public enum Kind {
         OBJECT_PUT,
@@ -61,12 +65,25 @@ public record ObjectChange(
                 size,
                 etag,
                 contentType,
-                new Origin(origin.operation(), "", "", ""));
+                new Origin(origin.operation(), "", "", ""),
+                storageClass,
+                restoredUntilMillis);
     }
 
     public ObjectChange inOtherGroup() {
         return new ObjectChange(
-                tick, Kind.IN_OTHER_GROUP, cause, key, version, nullVersion, size, etag, contentType, origin);
+                tick,
+                Kind.IN_OTHER_GROUP,
+                cause,
+                key,
+                version,
+                nullVersion,
+                size,
+                etag,
+                contentType,
+                origin,
+                storageClass,
+                restoredUntilMillis);
     }
 
     public long millis() {
@@ -86,6 +103,8 @@ public record ObjectChange(
                 .setEtag(etag)
                 .setContentType(contentType)
                 .setOrigin(origin.toMessage())
+                .setStorageClass(storageClass)
+                .setRestoredUntilMillis(restoredUntilMillis)
                 .build();
     }
 
@@ -100,6 +119,8 @@ public record ObjectChange(
                 m.getSize(),
                 m.getEtag(),
                 m.getContentType(),
-                Origin.fromMessage(m.getOrigin()));
+                Origin.fromMessage(m.getOrigin()),
+                m.getStorageClass(),
+                m.getRestoredUntilMillis());
     }
 }

@@ -29,6 +29,7 @@ import io.coffer.common.metadata.change.ChangeCursor;
 import io.coffer.common.metadata.change.ChangeLogsReply;
 import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.change.ChangesPage;
+import io.coffer.common.metadata.change.SetAsidePage;
 import io.coffer.common.metadata.cluster.BehindReply;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
@@ -279,6 +280,8 @@ public final class MetadataCodec {
             case TRIM_CHANGE_LOG -> ChangeCommand.TrimChangeLog.fromMessage(m.getTrimChangeLog());
             case LIMIT_CHANGE_LOGS ->
                 new ChangeCommand.LimitChangeLogs(m.getLimitChangeLogs().getMaxBytes());
+            case SET_CHANGE_ASIDE -> ChangeCommand.SetChangeAside.fromMessage(m.getSetChangeAside());
+            case DELETE_SET_ASIDE -> ChangeCommand.DeleteSetAside.fromMessage(m.getDeleteSetAside());
             case NOTE_PROGRESS -> ChangeCommand.NoteProgress.fromMessage(m.getNoteProgress());
             case PUT_REPLICA -> ReplicaCommand.PutReplica.fromMessage(m.getPutReplica());
             case NOTE_RECEIPTS -> ReplicaCommand.NoteReceipts.fromMessage(m.getNoteReceipts());
@@ -382,6 +385,7 @@ public final class MetadataCodec {
             case LIST_CHANGE_LOGS -> ChangeQuery.ListChangeLogs.fromMessage(m.getListChangeLogs());
             case GET_CHANGE_LOG ->
                 new ChangeQuery.GetChangeLog(new BucketId(m.getGetChangeLog().getBucket()));
+            case READ_SET_ASIDE -> ChangeQuery.ReadSetAside.fromMessage(m.getReadSetAside());
             case READ_PROGRESS -> ChangeQuery.ReadProgress.fromMessage(m.getReadProgress());
             case FIND_SEEN -> FindSeen.fromMessage(m.getFindSeen());
             case GET_SEARCH_INDEX -> SearchQuery.GetSearchIndex.fromMessage(m.getGetSearchIndex());
@@ -465,6 +469,7 @@ public final class MetadataCodec {
             case SIZES -> SizesReply.fromMessage(m.getSizes());
             case USAGE_EXPIRY -> UsageExpiry.fromMessage(m.getUsageExpiry());
             case CHANGES -> ChangesPage.fromMessage(m.getChanges());
+            case SET_ASIDE -> SetAsidePage.fromMessage(m.getSetAside());
             case CHANGE_LOGS -> ChangeLogsReply.fromMessage(m.getChangeLogs());
             case CURSOR -> ChangeCursor.fromMessage(m.getCursor());
             case SEEN -> new FindSeen.Seen(m.getSeen().getVersionsList());

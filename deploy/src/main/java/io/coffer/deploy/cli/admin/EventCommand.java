@@ -8,6 +8,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code coffer admin event}. */
 @Command(
@@ -18,7 +20,7 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "COMMAND")
 final class EventCommand extends Noun {
     private static final List<String> BACKLOG =
-            List.of("bucket", "target", "waiting", "lost", "oldest", "delivered", "failure");
+            List.of("bucket", "target", "waiting", "lost", "setAside", "oldest", "delivered", "failure");
 
     /** The owner of a target. */
     static final class Owner {
@@ -80,6 +82,12 @@ final class EventCommand extends Noun {
                 defaultValue = "",
                 description = "The certificates to trust for the target, in PEM.")
         private String ca = "";
+
+        @Option(
+                names = "--set-aside",
+                description =
+                        "Set an event aside if the target always refuses it but accepts others. Default: all later events wait.")
+        private boolean setAside;
     }
 
     @Command(
@@ -102,24 +110,25 @@ final class EventCommand extends Noun {
         PasswordPrompt prompt = new PasswordPrompt();
         String password =
                 definition.user.isEmpty() ? definition.token ? prompt.read("Token") : "" : prompt.read("Password");
-        return send(
-                "PUT",
-                given(
-                        "url",
-                        url,
-                        "format",
-                        definition.format,
-                        "accounts",
-                        definition.accounts,
-                        "user",
-                        definition.user,
-                        "password",
-                        password,
-                        "signingSecret",
-                        definition.signingSecret ? prompt.read("Signing secret") : "",
-                        "ca",
-                        PemFile.read(definition.ca)),
-                owner.path(name));
+        Map<String, Object> document = given(
+                "url",
+                url,
+                "format",
+                definition.format,
+                "accounts",
+                definition.accounts,
+                "user",
+                definition.user,
+                "password",
+                password,
+                "signingSecret",
+                definition.signingSecret ? prompt.read("Signing secret") : "",
+                "ca",
+                PemFile.read(definition.ca));
+        if (definition.setAside) {
+            document.put("setAside", true);
+        }
+        return send("PUT", document, owner.path(name));
     }
 
     @Command(
@@ -129,7 +138,15 @@ final class EventCommand extends Noun {
     int targets(@Mixin Owner owner) throws AdminFailure {
         return listPages(
                 Map.of(),
-                List.of("name", "kind", "url", "format", owner.account.isEmpty() ? "accounts" : "owner", "arn"),
+                List.of(
+                        "name",
+                        "kind",
+                        "url",
+                        "format",
+                        owner.account.isEmpty() ? "accounts" : "owner",
+                        "arn",
+                        "setAside",
+                        "warning"),
                 owner.path());
     }
 
@@ -141,8 +158,63 @@ final class EventCommand extends Noun {
         tell("POST", owner.path(name, "test"));
         if (!admin.printsJson()) {
             admin.print("The target has acknowledged the test event.");
+            try (AdminClient client = admin.client()) {
+                client.get(owner.path())
+                        .path("items")
+                        .valueStream()
+                        .filter(target -> target.path("name").asString().equals(name))
+                        .findFirst()
+                        .map(target -> target.path("warning").asString(""))
+                        .filter(warning -> !warning.isEmpty())
+                        .ifPresent(warning -> admin.print("Warning: " + warning));
+            }
         }
         return 0;
+    }
+
+    @Command(
+            name = "set-aside",
+            description = "List the events that were set aside for a target. --json adds their messages.",
+            mixinStandardHelpOptions = true)
+    int setAside(@Parameters(paramLabel = "NAME") String name, @Mixin Owner owner) throws AdminFailure {
+        return listPages(Map.of(), List.of("bucket", "key", "event", "time", "failure"), owner.path(name, "set-aside"));
+    }
+
+    @Command(
+            name = "resend",
+            description =
+                    "Send the events that were set aside for a target again, and fail if it refuses any. Those stay.",
+            mixinStandardHelpOptions = true)
+    int resend(@Parameters(paramLabel = "NAME") String name, @Mixin Owner owner) throws AdminFailure {
+        long delivered = 0;
+        long refused = 0;
+        String failure = "";
+        try (AdminClient client = admin.client()) {
+            String after = "";
+            do {
+                JsonNode part = client.post(Map.of("after", after), owner.path(name, "resend"));
+                delivered += part.path("delivered").asLong();
+                if (part.path("refused").asLong() > 0) {
+                    refused += part.path("refused").asLong();
+                    failure = part.path("failure").asString();
+                }
+                after = part.path("next").asString();
+            } while (!after.isEmpty());
+        }
+        admin.print(JsonMapper.shared()
+                .createObjectNode()
+                .put("delivered", delivered)
+                .put("refused", refused)
+                .put("failure", failure));
+        return refused == 0 ? 0 : 1;
+    }
+
+    @Command(
+            name = "discard",
+            description = "Delete the events that were set aside for a target.",
+            mixinStandardHelpOptions = true)
+    int discard(@Parameters(paramLabel = "NAME") String name, @Mixin Owner owner) throws AdminFailure {
+        return send("DELETE", Map.of(), owner.path(name, "set-aside"));
     }
 
     @Command(

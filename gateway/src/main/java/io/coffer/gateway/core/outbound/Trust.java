@@ -90,12 +90,16 @@ public final class Trust {
     }
 
     private static Trust of(List<Certificate> authorities) throws GeneralSecurityException, IOException {
+        return of(null, managersOf(storeOf(authorities)));
+    }
+
+    private static KeyStore storeOf(List<Certificate> authorities) throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
         for (Certificate certificate : authorities) {
             store.setCertificateEntry("authority-" + store.size(), certificate);
         }
-        return of(null, managersOf(store));
+        return store;
     }
 
     private static Trust of(KeyManager @Nullable [] identity, TrustManager @Nullable [] managers)
@@ -107,9 +111,13 @@ public final class Trust {
 
     /** @param authorities null for those of the Java runtime */
     private static TrustManager[] managersOf(@Nullable KeyStore authorities) throws GeneralSecurityException {
+        return factoryOf(authorities).getTrustManagers();
+    }
+
+    private static TrustManagerFactory factoryOf(@Nullable KeyStore authorities) throws GeneralSecurityException {
         TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(authorities);
-        return factory.getTrustManagers();
+        return factory;
     }
 
     /** The same authorities, for connections that present a client certificate to servers that ask for one. */
@@ -124,6 +132,12 @@ public final class Trust {
     /** For a library that starts TLS on a connection by itself. The library must check the host's name. */
     public SSLSocketFactory sockets() {
         return context == null ? (SSLSocketFactory) SSLSocketFactory.getDefault() : context.getSocketFactory();
+    }
+
+    /** For a library that makes its own context. The library must check the host's name. */
+    public TrustManagerFactory factory() throws GeneralSecurityException, IOException {
+        return factoryOf(
+                managers == null ? null : storeOf(List.of(((X509TrustManager) managers[0]).getAcceptedIssuers())));
     }
 
     /** For a library that takes a context, and does not check the server's name by itself. */

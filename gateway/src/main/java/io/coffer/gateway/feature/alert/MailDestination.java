@@ -4,6 +4,7 @@ import io.coffer.common.config.HostPort;
 import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.core.outbound.OutboundGuard;
 import io.coffer.gateway.core.outbound.Trust;
+import jakarta.mail.Address;
 import jakarta.mail.Authenticator;
 import jakarta.mail.MessagingException;
 import jakarta.mail.PasswordAuthentication;
@@ -15,9 +16,12 @@ import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,10 +29,26 @@ import org.slf4j.LoggerFactory;
 public final class MailDestination extends Destination {
     private static final Logger LOG = LoggerFactory.getLogger(MailDestination.class);
 
+    /** After this time, a recipient whom the server still defers misses the message, so that the next ones can follow. */
+    private static final Duration LONGEST_DEFERRAL = Duration.ofHours(1);
+
     private final Server server;
     private final String from;
     private final List<String> to;
     private final OutboundGuard guard;
+    private volatile @Nullable Deferral deferral;
+
+    /** A message that some recipients have, and the recipients for whom the server has asked for a later attempt. */
+    private record Deferral(Message message, List<Address> recipients) {
+        boolean isRepeatedBy(Message other) {
+            return ids(message.began()).equals(ids(other.began()))
+                    && ids(message.ended()).equals(ids(other.ended()));
+        }
+
+        private static List<String> ids(List<Notice> notices) {
+            return notices.stream().map(Notice::id).sorted().toList();
+        }
+    }
 
     /** The protection of the connection. It never falls back to a weaker one. */
     public enum Security {
@@ -76,8 +96,17 @@ public final class MailDestination extends Destination {
                 return new PasswordAuthentication(server.user(), password);
             }
         });
+        Deferral earlier = Optional.ofNullable(deferral)
+                .filter(one -> one.isRepeatedBy(message))
+                .orElse(null);
         try {
-            deliver(session, mail(session, message));
+            MimeMessage mail = mail(session, message);
+            deliver(
+                    session,
+                    mail,
+                    earlier == null
+                            ? mail.getAllRecipients()
+                            : earlier.recipients().toArray(Address[]::new));
         } catch (MessagingException e) {
             // Only the text is passed on, because a server may repeat the login in its answer.
             Exception next = e.getNextException();
@@ -87,15 +116,28 @@ public final class MailDestination extends Destination {
                             : ": " + String.valueOf(next.getMessage()).strip());
             reason = password.isEmpty() ? reason : reason.replace(password, Redaction.HIDDEN);
             if (e instanceof SendFailedException partly
-                    && partly.getValidSentAddresses() != null
-                    && partly.getValidSentAddresses().length > 0
+                    && (earlier != null
+                            || !listOf(partly.getValidSentAddresses()).isEmpty())
                     && !message.isEmpty()) {
-                // A retry would repeat the message for the other recipients, for as long as one address is wrong.
+                Message first = earlier == null ? message : earlier.message();
+                List<Address> deferred = listOf(partly.getValidUnsentAddresses());
+                if (!deferred.isEmpty() && message.millis() - first.millis() < LONGEST_DEFERRAL.toMillis()) {
+                    deferral = new Deferral(first, deferred);
+                    throw new IOException(server.address() + " defers some recipients: " + reason);
+                }
+                // A wrong address must not hold up the messages for the others.
                 LOG.warn("{} has refused some recipients of an alarm: {}", server.address(), reason);
-                return;
+            } else {
+                throw new IOException(server.address() + ": " + reason);
             }
-            throw new IOException(server.address() + ": " + reason);
         }
+        if (!message.isEmpty()) {
+            deferral = null;
+        }
+    }
+
+    private static List<Address> listOf(Address @Nullable [] addresses) {
+        return addresses == null ? List.of() : List.of(addresses);
     }
 
     private Properties properties() {
@@ -133,19 +175,20 @@ public final class MailDestination extends Destination {
         return mail;
     }
 
-    private void deliver(Session session, MimeMessage mail) throws MessagingException, IOException {
+    private void deliver(Session session, MimeMessage mail, Address[] recipients)
+            throws MessagingException, IOException {
         String host = server.address().host();
         try (SMTPTransport transport = (SMTPTransport) session.getTransport("smtp")) {
             if (server.security() != Security.TLS) {
                 transport.connect();
-                transport.sendMessage(mail, mail.getAllRecipients());
+                transport.sendMessage(mail, recipients);
                 return;
             }
             // The library would open a TLS connection without the guard's sockets.
             try (Socket socket =
                     server.trust().secure(guard.connect(host, server.address().port(), TIMEOUT), host)) {
                 transport.connect(socket);
-                transport.sendMessage(mail, mail.getAllRecipients());
+                transport.sendMessage(mail, recipients);
                 transport.close();
             }
         }

@@ -33,6 +33,7 @@ public final class BucketEvents implements Measured {
     private final ChangeLogs logs;
     private final Notifications notifications;
     private final Watches watches;
+    private final SetAsideEvents setAside;
     private final InstantSource clock;
     private volatile @Nullable ChangeDispatcher dispatcher;
 
@@ -54,6 +55,7 @@ public final class BucketEvents implements Measured {
         logs = new ChangeLogs(metadata, parts.maps(), parts.buckets());
         notifications = new Notifications(parts.buckets(), parts.documents(), targets, connections, this::wake);
         watches = new Watches(metadata, parts.buckets(), logs);
+        setAside = new SetAsideEvents(metadata, logs, connections, counts);
     }
 
     private void wake() {
@@ -77,6 +79,10 @@ public final class BucketEvents implements Measured {
 
     public Watches watches() {
         return watches;
+    }
+
+    public SetAsideEvents setAside() {
+        return setAside;
     }
 
     /** Sends a test event, and returns once the target has acknowledged it. */

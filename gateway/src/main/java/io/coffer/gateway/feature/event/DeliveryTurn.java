@@ -63,15 +63,15 @@ final class DeliveryTurn {
     /** A refusal means that the cursor is gone, or belongs to another gateway. */
     void run() throws RefusedException, RequestException, InterruptedException, ExecutionException {
         ChangeCursor cursor = advance(0);
-        long position = cursor.position();
+        boolean wasFailing = cursor.failures() > 0;
         while (!isOver()) {
-            ChangesPage page = turn.read(position);
-            if (page.last() == position) {
+            ChangesPage page = turn.read(cursor.position());
+            if (page.last() == cursor.position()) {
                 return;
             }
-            position = advance(deliver(page, position)).position();
+            cursor = advance(deliver(page, cursor));
         }
-        if (!failure().isEmpty() && cursor.failures() == 0) {
+        if (!failure().isEmpty() && !wasFailing) {
             LOG.warn(
                     "events wait for the target {}: {}; 'coffer admin event backlog' lists them",
                     targetId.name(),
@@ -91,9 +91,10 @@ final class DeliveryTurn {
         return turn.advance(position, failure());
     }
 
-    /** Returns the position up to which the target has acknowledged everything. */
-    private long deliver(ChangesPage page, long position)
-            throws RequestException, InterruptedException, ExecutionException {
+    /** Returns the position up to which the target has acknowledged everything that was not set aside. */
+    private long deliver(ChangesPage page, ChangeCursor cursor)
+            throws RefusedException, RequestException, InterruptedException, ExecutionException {
+        long position = cursor.position();
         EventRules rules = EventRules.decode(page.definition());
         EventTarget target = parts.targets()
                 .find(targetId)
@@ -102,6 +103,14 @@ final class DeliveryTurn {
         if (target == null) {
             failure.set("the target was removed, or the bucket's account may no longer use it");
             return position;
+        }
+        if (RefusalCheck.isDue(target, cursor)) {
+            try {
+                return new RefusalCheck(parts, turn, target, cursor).run(page);
+            } catch (IOException e) {
+                failure.set(String.valueOf(e.getMessage()));
+                return position;
+            }
         }
         long lost = page.first() - 1 - position;
         if (lost > 0) {
@@ -116,12 +125,7 @@ final class DeliveryTurn {
                             parts.metadata().idClock().millis()))) {
                 return position;
             }
-            LOG.error(
-                    "the target {} has missed {} changes of bucket {}, because the change log was full or too old",
-                    targetId.name(),
-                    lost,
-                    rules.bucket());
-            parts.counts().lost.add(lost);
+            countLoss(parts, target, rules, lost);
         }
         Map<Integer, List<Integer>> lanes = IntStream.range(0, page.changes().size())
                 .boxed()
@@ -134,6 +138,15 @@ final class DeliveryTurn {
             delivered = Math.min(delivered, lane.get());
         }
         return page.first() + delivered - 1;
+    }
+
+    static void countLoss(Parts parts, EventTarget target, EventRules rules, long lost) {
+        LOG.error(
+                "the target {} has missed {} changes of bucket {}, because the change log was full or too old",
+                target.id().name(),
+                lost,
+                rules.bucket());
+        parts.counts().lost.add(lost);
     }
 
     /** Returns the index of the first entry that it has not delivered. */

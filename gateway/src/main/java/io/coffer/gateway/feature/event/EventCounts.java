@@ -11,7 +11,10 @@ final class EventCounts implements Measured {
     final LongAdder failed =
             metrics.counter("coffer.events.failed", "Attempts to deliver an event that have failed and are repeated");
     final LongAdder lost = metrics.counter(
-            "coffer.events.lost", "Changes that were dropped before a target had them, counted when it is told so");
+            "coffer.events.lost",
+            "Changes that were dropped before a target had them, counted when it is told so, and discarded events");
+    final LongAdder setAside = metrics.counter(
+            "coffer.events.set.aside", "Events that were set aside because a target always refused them");
 
     @Override
     public MetricSet metrics() {

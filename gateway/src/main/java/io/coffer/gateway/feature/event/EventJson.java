@@ -24,6 +24,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/notification-content-structure.html">S3: event messages</a>
  */
 final class EventJson {
+    static final String LOSS = "coffer:EventsLost";
+
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
                     "uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
@@ -39,14 +41,24 @@ final class EventJson {
         key.update(change.key().getBytes(StandardCharsets.UTF_8));
         String id = bucket.value() + "-" + HEX.toHexDigits(change.tick()) + "-" + HEX.toHexDigits((int) key.getValue())
                 + "-" + target.id().name().replace('.', '_');
-        return new EventMessage(id, rules.bucket() + "/" + change.key(), of(rules, event, target.format()));
+        boolean minio = target.format() == EventTarget.Format.MINIO;
+        String encoded = UriEncoding.listed(change.key());
+        return new EventMessage(
+                id,
+                rules.bucket() + "/" + change.key(),
+                of(rules, event, minio, minio ? encoded.replace("/", "%2F") : encoded));
     }
 
-    static String of(EventRules rules, EventRules.Event event, EventTarget.Format format) {
+    /** MinIO encodes keys for its targets, but not in the stream of a watch. */
+    static String watched(EventRules rules, EventRules.Event event) {
+        return of(rules, event, true, event.change().key());
+    }
+
+    private static String of(EventRules rules, EventRules.Event event, boolean minio, String key) {
         ObjectChange change = event.change();
         Origin origin = change.origin();
-        boolean minio = format == EventTarget.Format.MINIO;
-        boolean expired = change.cause() == ObjectChange.Cause.BY_LIFECYCLE;
+        boolean byStore = change.cause() == ObjectChange.Cause.BY_LIFECYCLE
+                || change.kind() == ObjectChange.Kind.RESTORE_COMPLETED;
         String name = (minio ? EventNames.PREFIX : "") + event.name();
         ObjectNode message = JsonMapper.shared().createObjectNode();
         if (minio) {
@@ -54,13 +66,17 @@ final class EventJson {
         }
         ObjectNode record = message.putArray("Records")
                 .addObject()
-                .put("eventVersion", minio ? "2.0" : event.name().matches("Object(Created|Removed).*") ? "2.1" : "2.3")
+                .put(
+                        "eventVersion",
+                        minio ? "2.0" : event.name().matches("Object(Created|Removed|Restore).*") ? "2.1" : "2.3")
                 .put("eventSource", minio ? "minio:s3" : "aws:s3")
                 .put("awsRegion", rules.region())
                 .put("eventTime", time(change.millis()))
                 .put("eventName", name);
-        record.putObject("userIdentity").put("principalId", expired ? SERVICE : origin.principal());
-        record.putObject("requestParameters").put("sourceIPAddress", expired ? SERVICE : origin.address());
+        record.putObject("userIdentity").put("principalId", byStore ? SERVICE : origin.principal());
+        // Amazon's parsers refuse an empty address.
+        record.putObject("requestParameters")
+                .put("sourceIPAddress", byStore || (!minio && origin.address().isEmpty()) ? SERVICE : origin.address());
         record.putObject("responseElements")
                 .put("x-amz-request-id", origin.request())
                 .put("x-amz-id-2", "");
@@ -68,7 +84,10 @@ final class EventJson {
         ObjectNode bucket = s3.putObject("bucket").put("name", rules.bucket());
         bucket.putObject("ownerIdentity").put("principalId", rules.owner());
         bucket.put("arn", "arn:aws:s3:::" + rules.bucket());
-        describe(s3.putObject("object"), change, minio);
+        describe(s3.putObject("object").put("key", key), change, minio);
+        if (!change.storageClass().isEmpty()) {
+            describeClass(record, change);
+        }
         if (minio) {
             record.putObject("source")
                     .put("host", origin.address())
@@ -78,9 +97,20 @@ final class EventJson {
         return message.toString();
     }
 
+    private static void describeClass(ObjectNode record, ObjectChange change) {
+        if (change.kind() == ObjectChange.Kind.RESTORE_COMPLETED) {
+            record.putObject("glacierEventData")
+                    .putObject("restoreEventData")
+                    .put("lifecycleRestorationExpiryTime", time(change.restoredUntilMillis()))
+                    .put("lifecycleRestoreStorageClass", change.storageClass());
+        } else {
+            record.putObject("lifecycleEventData")
+                    .putObject("transitionEventData")
+                    .put("destinationStorageClass", change.storageClass());
+        }
+    }
+
     private static void describe(ObjectNode object, ObjectChange change, boolean minio) {
-        String key = UriEncoding.listed(change.key());
-        object.put("key", minio ? key.replace("/", "%2F") : key);
         if (change.kind() != ObjectChange.Kind.VERSION_DELETED && change.kind() != ObjectChange.Kind.MARKER_ADDED) {
             object.put("size", change.size()).put("eTag", change.etag());
             if (minio) {
@@ -105,7 +135,7 @@ final class EventJson {
 
     /** Tells a consumer that the entries of a group from one number to another were dropped. */
     static EventMessage loss(BucketId bucket, GroupId group, EventRules rules, long first, long last, long millis) {
-        String json = notice("coffer:EventsLost", rules.bucket(), millis)
+        String json = notice(LOSS, rules.bucket(), millis)
                 .put("Changes", last - first + 1)
                 .toString();
         return new EventMessage(

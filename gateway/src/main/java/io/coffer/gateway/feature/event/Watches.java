@@ -84,7 +84,7 @@ public final class Watches {
         EventRules rules = EventRules.of(bucket, List.of(new EventRules.Placed(0, rule)));
         Function<ObjectChange, String> lines =
                 change -> rules.select(attributed ? change : change.withoutCaller(), EventTarget.Format.MINIO)
-                        .map(event -> EventJson.of(rules, event, EventTarget.Format.MINIO) + "\n")
+                        .map(event -> EventJson.watched(rules, event) + "\n")
                         .orElse("");
         return sink -> {
             try {

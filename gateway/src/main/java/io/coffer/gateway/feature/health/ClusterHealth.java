@@ -7,6 +7,8 @@ import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.GroupSize;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.job.Job;
@@ -14,6 +16,7 @@ import io.coffer.common.job.JobKind;
 import io.coffer.common.job.JobStore;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.value.NamedValue;
@@ -55,7 +58,7 @@ public final class ClusterHealth implements Measured {
 
     private volatile @Nullable GroupAnswers groupAnswers;
 
-    private record GroupAnswers(Set<GroupId> silent, StandInBacklog standIns, long millis) {}
+    private record GroupAnswers(Set<GroupId> silent, StandInBacklog standIns, long eventsSetAside, long millis) {}
 
     /**
      * The sources of a survey.
@@ -154,10 +157,24 @@ public final class ClusterHealth implements Measured {
                 || Math.abs(now - answers.millis())
                         >= GroupRotation.restAfter(map.groups().size()).toMillis()) {
             Set<GroupId> silent = metadata.silent(map.groups().keySet());
-            answers = new GroupAnswers(silent, RepairSurvey.standIns(metadata, map, silent), now);
+            answers = new GroupAnswers(
+                    silent, RepairSurvey.standIns(metadata, map, silent), eventsSetAside(map, silent), now);
             groupAnswers = answers;
         }
         return answers;
+    }
+
+    private long eventsSetAside(ClusterMap map, Set<GroupId> silent) throws RefusedException, RequestException {
+        if (!metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+            return 0;
+        }
+        List<GroupId> groups = map.bucketGroups().stream()
+                .filter(group -> !silent.contains(group))
+                .toList();
+        // The answer about any bucket has the totals of its group.
+        return metadata.survey().ask(groups, _ -> new ChangeQuery.GetChangeLog(new BucketId(1))).values().stream()
+                .mapToLong(reply -> reply.totals().setAside())
+                .sum();
     }
 
     private Checked survey(boolean periodic) throws RefusedException, RequestException {
@@ -180,6 +197,7 @@ public final class ClusterHealth implements Measured {
                 backups(),
                 orphans.read().value(),
                 TierLocks.stored(metadata).read().value().values(),
+                groups.eventsSetAside(),
                 dataservers.withChecks(jobs.reports(map), map, now),
                 parts.certificates().all(map),
                 Capacity.of(

@@ -43,6 +43,7 @@ public record Findings(
         BackupHealth backups,
         HeldOrphans orphans,
         Collection<TierLocks> tierLocks,
+        long eventsSetAside,
         Map<Node, JobReport> jobs,
         List<KnownCertificate> certificates,
         Capacity capacity,

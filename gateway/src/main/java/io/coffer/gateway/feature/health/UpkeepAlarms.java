@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The alarms about backups, orphans, tiers, quotas, certificates, jobs and upgrades. */
+/** The alarms about backups, orphans, tiers, events, quotas, certificates, jobs and upgrades. */
 final class UpkeepAlarms {
     private final Findings found;
     private final List<Alarm> alarms = new ArrayList<>();
@@ -31,6 +31,7 @@ final class UpkeepAlarms {
         rules.orphans();
         found.tierLocks().stream().filter(TierLocks::exposes).forEach(rules::exposedLocks);
         found.tierLosses().forEach(rules::tier);
+        rules.events();
         found.quotasAtSoftLevel().forEach(rules::quota);
         found.certificates().forEach(rules::certificate);
         found.jobs().forEach(rules::jobs);
@@ -83,6 +84,18 @@ final class UpkeepAlarms {
                         .formatted(losses.lost(), losses.archived()),
                 "Bring them back at the remote, or delete the versions that 'coffer admin verify --quick' names. Then run 'coffer admin tier sweep "
                         + name + "'."));
+    }
+
+    /** One alarm covers all targets, so that customers cannot flood the operators. */
+    private void events() {
+        if (found.eventsSetAside() > 0) {
+            alarms.add(
+                    AlarmKind.EVENTS_SET_ASIDE.of(
+                            "event targets",
+                            "Targets have always refused " + Wording.count(found.eventsSetAside(), "event")
+                                    + ", which the store has set aside.",
+                            "Find the targets with 'coffer admin event backlog', correct their consumers, and resend or discard the events."));
+        }
     }
 
     /** Customers cannot raise alarms for the operators, so only the quotas that an operator has set count. */

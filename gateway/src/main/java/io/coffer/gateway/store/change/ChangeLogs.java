@@ -18,6 +18,7 @@ import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketService;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,6 +67,27 @@ public final class ChangeLogs {
                 return true;
             });
         }
+    }
+
+    /** The log of a bucket in one group. */
+    public record Place(GroupId group, BucketId bucket) {}
+
+    /** The logs in which a consumer has set changes aside. Those of deleted buckets are included. */
+    public List<Place> withSetAside(String consumer) throws RefusedException, RequestException {
+        List<Place> places = new ArrayList<>();
+        if (metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+            new AllGroups(metadata, maps.get()).allMatch(group -> {
+                visit(
+                        group,
+                        Long.MAX_VALUE,
+                        log -> log.consumers().stream()
+                                .filter(one -> one.setAside() > 0
+                                        && one.cursor().consumer().equals(consumer))
+                                .forEach(_ -> places.add(new Place(group, log.bucket()))));
+                return true;
+            });
+        }
+        return places;
     }
 
     /** A call to the group of a partition. */
@@ -125,7 +147,8 @@ public final class ChangeLogs {
                 LongStream.of(one.oldestMillis(), other.oldestMillis())
                         .filter(millis -> millis != 0)
                         .min()
-                        .orElse(0));
+                        .orElse(0),
+                one.setAside() + other.setAside());
     }
 
     /** Empty once the bucket is deleted. */

@@ -7,6 +7,7 @@ import io.coffer.common.metadata.change.ChangeCommand;
 import io.coffer.common.metadata.change.ChangeCursor;
 import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.change.ChangesPage;
+import io.coffer.common.metadata.change.RefusedChange;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.nio.ByteBuffer;
@@ -28,6 +29,11 @@ public record Turn(
     /** Acknowledges the entries up to a position, and renews the lease. A failure postpones the next turn. */
     public ChangeCursor advance(long position, String failure) throws RefusedException, RequestException {
         return metadata.submit(group, new ChangeCommand.AdvanceCursor(bucket, consumer, holder, position, failure));
+    }
+
+    /** See {@link ChangeCommand.SetChangeAside}. */
+    public void setAside(RefusedChange change) throws RefusedException, RequestException {
+        metadata.submit(group, new ChangeCommand.SetChangeAside(bucket, consumer, holder, change));
     }
 
     public ChangesPage read(long after) throws RefusedException, RequestException {

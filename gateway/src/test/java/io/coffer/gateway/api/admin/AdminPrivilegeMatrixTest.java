@@ -270,10 +270,16 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             F         PUT event-targets/t {'url':'kafka://broker/topic'}
             F         DELETE event-targets/t
             FO        POST event-targets/t/test
+            F         GET event-targets/t/set-aside
+            FO        POST event-targets/t/resend {}
+            F         DELETE event-targets/t/set-aside
             FORTAL    GET accounts/lab/event-targets
             FTAL      PUT accounts/lab/event-targets/t {'url':'https://hooks.example.org/'}
             FTAL      DELETE accounts/lab/event-targets/t
             FTAL      POST accounts/lab/event-targets/t/test
+            FTAL      GET accounts/lab/event-targets/t/set-aside
+            FTAL      POST accounts/lab/event-targets/t/resend {}
+            FTAL      DELETE accounts/lab/event-targets/t/set-aside
             FOR       GET replication
             FORTAL    GET buckets/lab-data/replication
             F         PUT buckets/lab-data/replication {'destination':'r/b'}

@@ -40,10 +40,14 @@ class MailDestinationTest {
             from aiosmtpd.smtp import SMTP, AuthResult
             tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
             tls.load_cert_chain('certificate', 'key')
+            seen = set()
             class Inbox:
                 async def handle_RCPT(self, server, session, envelope, address, options):
                     if address.startswith('gone'):
                         return '550 no such mailbox'
+                    if address.startswith('grey') and address not in seen or address.startswith('stuck'):
+                        seen.add(address)
+                        return '451 try again later'
                     envelope.rcpt_tos.append(address)
                     return '250 OK'
                 async def handle_DATA(self, server, session, envelope):
@@ -191,5 +195,21 @@ class MailDestinationTest {
         assertThat(Files.readString(directory.resolve("inbox"))).startsWith("['a@example.org']|");
         assertThatThrownBy(() -> mail.send(new Message("Lab", "gw-1", 0, List.of(), List.of(), 0)))
                 .hasMessageContaining("no such mailbox");
+    }
+
+    @Test
+    void aDeferredRecipientGetsTheAlarmLaterAndTheOthersOnlyOnce() throws IOException {
+        MailDestination mail =
+                mail(Security.NONE, Security.NONE, "grey@example.org", "stuck@example.org", "a@example.org");
+        for (int attempt = 0; attempt < 3; attempt++) {
+            assertThatThrownBy(() -> mail.send(ALARM)).hasMessageContaining("defers some recipients");
+        }
+
+        mail.send(new Message("Zürich", "gw-1", 3_600_000, ALARM.began(), List.of(), 0));
+
+        assertThat(Files.readAllLines(directory.resolve("inbox")))
+                .filteredOn(line -> line.startsWith("['"))
+                .map(line -> line.substring(0, line.indexOf('|')))
+                .containsExactly("['a@example.org']", "['grey@example.org']");
     }
 }

@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.gateway.core.xml.NotificationConfiguration;
+import io.coffer.gateway.feature.event.sender.EventMessage;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -24,5 +25,15 @@ class EventRulesFormatTest {
 
         assertThat(rules.encode()).isEqualTo(golden);
         assertThat(EventRules.decode(golden)).isEqualTo(rules);
+    }
+
+    @Test
+    void anEventThatIsSetAside() {
+        ByteBuffer golden = StandardCharsets.UTF_8.encode("""
+                {"bucket":"b","owner":"o","name":"n","millis":1,"failure":"f","message":{"id":"i","key":"k","json":"{}"}}""");
+        SetAsideEvent event = new SetAsideEvent("b", "o", "n", 1, "f", new EventMessage("i", "k", "{}"));
+
+        assertThat(event.encode()).isEqualTo(golden);
+        assertThat(SetAsideEvent.decode(golden)).isEqualTo(event);
     }
 }

@@ -41,7 +41,9 @@ class EventRulesTest {
                 0,
                 "",
                 "",
-                Origin.UNKNOWN);
+                Origin.UNKNOWN,
+                "",
+                0);
         assertThat(rules.select(change, EventTarget.Format.AMAZON).isPresent()).isEqualTo(selected);
     }
 }

@@ -142,7 +142,8 @@ class SplitEventsTest {
                             new TargetSecrets(
                                     "http://127.0.0.1:" + hook.getAddress().getPort() + "/", "", "", "", ""),
                             EventTarget.Format.AMAZON,
-                            List.of(EventTarget.EVERYONE));
+                            List.of(EventTarget.EVERYONE),
+                            false);
             ByteBuffer rules = EventRules.of(bucket(), List.of(new EventRules.Placed(0, RULE)))
                     .encode();
             new Subscriptions(buckets, documents)

@@ -6,6 +6,7 @@ import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.change.ChangeCursor;
 import io.coffer.common.metadata.change.ChangeTotals;
 import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.common.metadata.change.RefusedChange;
 import io.coffer.common.metadata.change.Subscription;
 import io.coffer.metaserver.state.InvariantViolation;
 import io.coffer.metaserver.state.Stamp;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -39,6 +41,9 @@ public final class BucketLog {
 
     /** The replaced sets of definitions that a log keeps. Later waiting entries follow the newest definitions. */
     private static final int MAX_REDEFINITIONS = 16;
+
+    /** A log that only has changes set aside is never due, but a list of all logs has it. */
+    private static final long ONLY_LISTED = Long.MAX_VALUE - 1;
 
     private final Reader rows;
     private final BucketId bucket;
@@ -115,6 +120,7 @@ public final class BucketLog {
         if (!partition.startKey().equals(log.startKey()) || !partition.endKey().equals(log.endKey())) {
             log.row.setStartKey(partition.startKey()).setEndKey(partition.endKey());
             log.cursors.computeIfPresent(Subscription.SEARCH, (_, cursor) -> cursor.wokenAt(1));
+            log.cursors.keySet().forEach(consumer -> log.deleteSetAsideIf(tx, consumer, one -> !log.belongsHere(one)));
         }
         log.save(tx, stamp, false);
     }
@@ -207,6 +213,7 @@ public final class BucketLog {
         }
         before.keySet().removeAll(cursors.keySet());
         for (String removed : before.keySet()) {
+            deleteSetAsideIf(tx, removed, _ -> true);
             tx.delete(ChangeRows.DEFINITIONS, ChangeRows.definition(bucket, removed));
             if (removed.equals(Subscription.SEARCH)) {
                 cursors.put(removed, Objects.requireNonNull(before.get(removed)).wokenAt(1));
@@ -219,6 +226,59 @@ public final class BucketLog {
         if (kept) {
             row.addRedefined(last());
         }
+    }
+
+    /** The number of changes that a consumer has set aside. */
+    long setAsideBy(String consumer) {
+        return row.getSetAside() == 0
+                ? 0
+                : Objects.requireNonNullElse(
+                        rows.get(ChangeRows.SET_ASIDE_COUNTS, ChangeRows.setAsideCount(bucket, consumer)), 0L);
+    }
+
+    /** Whether it has changes set aside, and the last of them is younger than an entry may become. */
+    boolean hasRecentlySetAside(Stamp stamp) {
+        return row.getSetAside() > 0
+                && row.getSetAsideMillis() >= stamp.nowMillis() - StateLimits.CHANGE_RETENTION.toMillis();
+    }
+
+    /** The change must be new. If a cut has given its key to another group, that group delivers it or sets it aside. */
+    void setAside(Transaction tx, Stamp stamp, String consumer, RefusedChange change) {
+        if (belongsHere(change)) {
+            tx.put(ChangeRows.SET_ASIDE, ChangeRows.setAside(bucket, consumer, change.number()), change);
+            row.setSetAsideMillis(stamp.nowMillis());
+            countSetAside(tx, consumer, 1);
+        }
+    }
+
+    private boolean belongsHere(RefusedChange change) {
+        return change.key().isEmpty() || KeyOrder.isWithin(change.key(), startKey(), endKey());
+    }
+
+    void deleteSetAside(Transaction tx, String consumer, long number) {
+        byte[] key = ChangeRows.setAside(bucket, consumer, number);
+        if (tx.get(ChangeRows.SET_ASIDE, key) != null) {
+            tx.delete(ChangeRows.SET_ASIDE, key);
+            countSetAside(tx, consumer, -1);
+        }
+    }
+
+    private void deleteSetAsideIf(Transaction tx, String consumer, Predicate<RefusedChange> unwanted) {
+        if (setAsideBy(consumer) > 0) {
+            tx.all(ChangeRows.SET_ASIDE, ChangeRows.setAside(bucket, consumer)).stream()
+                    .filter(unwanted)
+                    .forEach(change -> deleteSetAside(tx, consumer, change.number()));
+        }
+    }
+
+    private void countSetAside(Transaction tx, String consumer, int added) {
+        long count = setAsideBy(consumer) + added;
+        if (count == 0) {
+            tx.delete(ChangeRows.SET_ASIDE_COUNTS, ChangeRows.setAsideCount(bucket, consumer));
+        } else {
+            tx.put(ChangeRows.SET_ASIDE_COUNTS, ChangeRows.setAsideCount(bucket, consumer), count);
+        }
+        row.setSetAside(row.getSetAside() + added);
     }
 
     /** A definition, and the last entry to which it applies. */
@@ -328,7 +388,8 @@ public final class BucketLog {
                         totals.bytes() + bytes(row) - bytes(stored),
                         totals.maxBytes(),
                         longestBytes == 0 ? 0 : longest ? bucket.value() : totals.longest(),
-                        longestBytes));
+                        longestBytes,
+                        totals.setAside() + row.getSetAside() - stored.getSetAside()));
     }
 
     private void schedule(Stamp stamp, boolean tended) {
@@ -342,10 +403,13 @@ public final class BucketLog {
             } else if (cursors.values().stream().anyMatch(cursor -> cursor.watch() || isClosed())) {
                 due = Math.min(
                         due,
-                        tended || !row.hasDueMillis()
+                        tended || !row.hasDueMillis() || row.getDueMillis() == ONLY_LISTED
                                 ? stamp.nowMillis() + TRIM_PERIOD.toMillis()
                                 : row.getDueMillis());
             }
+        }
+        if (row.getSetAside() > 0) {
+            due = Math.min(due, ONLY_LISTED);
         }
         if (due == Long.MAX_VALUE) {
             row.clearDueMillis();

@@ -10,6 +10,8 @@ import io.coffer.common.metadata.change.ChangeLogsReply;
 import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.change.ChangesPage;
 import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.common.metadata.change.RefusedChange;
+import io.coffer.common.metadata.change.SetAsidePage;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
@@ -22,6 +24,7 @@ import java.util.Objects;
 /** Answers the queries about change logs. */
 public final class ChangeQueries {
     private static final int ENTRIES_PER_PAGE = 500;
+    private static final int SET_ASIDE_PER_PAGE = 50;
     private static final int LOGS_PER_PAGE = 100;
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
@@ -35,6 +38,7 @@ public final class ChangeQueries {
                         0,
                         Objects.requireNonNullElse(
                                 rows.get(ChangeRows.DEFINITIONS, ChangeRows.progress(bucket, consumer)), EMPTY));
+            case ChangeQuery.ReadSetAside q -> setAside(rows, q);
             case ChangeQuery.ListChangeLogs q -> list(rows, q);
             case ChangeQuery.GetChangeLog(BucketId bucket) ->
                 new ChangeLogsReply(BucketLog.totals(rows), List.of(state(rows, bucket)), EMPTY);
@@ -54,6 +58,19 @@ public final class ChangeQueries {
             changes.add(log.change(number));
         }
         return new ChangesPage(defined.definition(), after + 1, changes);
+    }
+
+    private static Reply setAside(Reader rows, ChangeQuery.ReadSetAside q) {
+        List<RefusedChange> changes = new ArrayList<>();
+        try (Rows<RefusedChange> found = rows.scan(
+                ChangeRows.SET_ASIDE,
+                Keys.after(ChangeRows.setAside(q.bucket(), q.consumer(), q.after())),
+                Keys.successor(ChangeRows.setAside(q.bucket(), q.consumer())))) {
+            for (; found.valid() && changes.size() < SET_ASIDE_PER_PAGE; found.next()) {
+                changes.add(found.value());
+            }
+        }
+        return new SetAsidePage(changes);
     }
 
     private static Reply list(Reader rows, ChangeQuery.ListChangeLogs q) {
@@ -80,7 +97,8 @@ public final class ChangeQueries {
                         cursor,
                         log.last() - kept,
                         log.isBehind(cursor) ? kept - cursor.position() : 0,
-                        kept < log.last() ? log.millisOf(kept + 1) : 0));
+                        kept < log.last() ? log.millisOf(kept + 1) : 0,
+                        log.setAsideBy(cursor.consumer())));
             }
         }
         return new ChangeLogsReply.Log(bucket, log.isClosed(), consumers);

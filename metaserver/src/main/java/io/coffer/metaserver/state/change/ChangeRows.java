@@ -2,6 +2,7 @@ package io.coffer.metaserver.state.change;
 
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.change.ChangeTotals;
+import io.coffer.common.metadata.change.RefusedChange;
 import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.ScalarRows;
@@ -18,6 +19,12 @@ final class ChangeRows {
     static final Table<ChangeMessages.ChangeRow> ENTRIES =
             Table.ofMessages(Family.RECLAIM, ChangeMessages.ChangeRow.parser(), row -> row, row -> row);
     static final Table<ByteBuffer> DEFINITIONS = new Table<>(Family.RECLAIM, ScalarRows.BYTES);
+    static final Table<RefusedChange> SET_ASIDE = Table.ofMessages(
+            Family.RECLAIM,
+            ChangeMessages.RefusedChange.parser(),
+            RefusedChange::toMessage,
+            RefusedChange::fromMessage);
+    static final Table<Long> SET_ASIDE_COUNTS = new Table<>(Family.RECLAIM, ScalarRows.NUMBER);
     static final Table<Boolean> DUE = new Table<>(Family.RECLAIM, ScalarRows.PRESENT);
 
     private static final byte TOTALS_PART = 9;
@@ -28,12 +35,31 @@ final class ChangeRows {
     private static final byte EARLIER_DEFINITIONS_PART = 14;
 
     private static final byte PROGRESS_PART = 15;
+    private static final byte SET_ASIDE_PART = 16;
+    private static final byte SET_ASIDE_COUNTS_PART = 17;
 
     private ChangeRows() {}
 
     /** A row of {@link #DEFINITIONS} with the progress that a consumer has noted. */
     static byte[] progress(BucketId bucket, String consumer) {
         return row(PROGRESS_PART, bucket.value(), Keys.utf8(consumer));
+    }
+
+    /** The prefix of the changes that a consumer has set aside. Its name has no zero byte. */
+    static byte[] setAside(BucketId bucket, String consumer) {
+        return row(SET_ASIDE_PART, bucket.value(), Keys.utf8(consumer + '\0'));
+    }
+
+    static byte[] setAside(BucketId bucket, String consumer, long number) {
+        byte[] prefix = setAside(bucket, consumer);
+        return ByteBuffer.allocate(prefix.length + Long.BYTES)
+                .put(prefix)
+                .putLong(number)
+                .array();
+    }
+
+    static byte[] setAsideCount(BucketId bucket, String consumer) {
+        return row(SET_ASIDE_COUNTS_PART, bucket.value(), Keys.utf8(consumer));
     }
 
     static byte[] totals() {

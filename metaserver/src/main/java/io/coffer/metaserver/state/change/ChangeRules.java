@@ -24,6 +24,8 @@ public final class ChangeRules {
         return switch (command) {
             case ChangeCommand.SetSubscriptions c -> subscribe(tx, stamp, c);
             case ChangeCommand.AdvanceCursor c -> advance(tx, stamp, c);
+            case ChangeCommand.SetChangeAside c -> setAside(tx, stamp, c);
+            case ChangeCommand.DeleteSetAside c -> deleteSetAside(tx, stamp, c);
             case ChangeCommand.NoteProgress c -> note(tx, stamp, c);
             case ChangeCommand.WatchChanges c -> watch(tx, stamp, c);
             case ChangeCommand.TrimChangeLog c -> trim(tx, stamp, c);
@@ -104,6 +106,33 @@ public final class ChangeRules {
                         cursor.wakeMillis()));
     }
 
+    private static Reply setAside(Transaction tx, Stamp stamp, ChangeCommand.SetChangeAside c) throws RefusedException {
+        BucketLog log = new BucketLog(tx, c.bucket());
+        ChangeCursor cursor = held(log, stamp, c.consumer(), c.holder());
+        long number = c.change().number();
+        if (number > log.last() || c.change().content().remaining() > StateLimits.MAX_SET_ASIDE_BYTES) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "the change is too large, or is not in the log");
+        }
+        if (number > cursor.position()) {
+            if (log.setAsideBy(c.consumer()) >= StateLimits.MAX_SET_ASIDE
+                    || BucketLog.totals(tx).setAside() >= StateLimits.MAX_SET_ASIDE_IN_GROUP) {
+                throw new RefusedException(Refusal.ENTITY_IN_USE, "too many changes are set aside");
+            }
+            log.setAside(tx, stamp, c.consumer(), c.change());
+            log.save(tx, stamp, false);
+        }
+        return advance(tx, stamp, new ChangeCommand.AdvanceCursor(c.bucket(), c.consumer(), c.holder(), number, ""));
+    }
+
+    private static Reply deleteSetAside(Transaction tx, Stamp stamp, ChangeCommand.DeleteSetAside c) {
+        BucketLog log = new BucketLog(tx, c.bucket());
+        if (log.setAsideBy(c.consumer()) > 0) {
+            c.numbers().forEach(number -> log.deleteSetAside(tx, c.consumer(), number));
+            log.save(tx, stamp, false);
+        }
+        return Reply.DONE;
+    }
+
     private static Reply watch(Transaction tx, Stamp stamp, ChangeCommand.WatchChanges c) throws RefusedException {
         BucketLog log = new BucketLog(tx, c.bucket());
         ChangeCursor cursor = log.cursors().get(c.consumer());
@@ -148,6 +177,7 @@ public final class ChangeRules {
         }
         if (c.bucketGone()
                 && log.isClosed()
+                && !log.hasRecentlySetAside(stamp)
                 && log.cursors().values().stream()
                         .noneMatch(cursor -> log.isBehind(cursor) || cursor.wakeMillis() != 0)) {
             log.subscribe(tx, Long.MAX_VALUE, List.of());

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.object;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.change.ObjectChange;
@@ -10,6 +11,7 @@ import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.bucket.Revisits;
 import io.coffer.metaserver.state.change.BucketLog;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
@@ -162,7 +164,18 @@ public final class KeyVersions {
     }
 
     private void log(ObjectChange.Kind kind, StoredVersion version) {
+        log(kind, version, 0);
+    }
+
+    /** Logs the completed restore of a version. */
+    void logRestored(StoredVersion version, long untilMillis) {
+        log(ObjectChange.Kind.RESTORE_COMPLETED, version, untilMillis);
+    }
+
+    private void log(ObjectChange.Kind kind, StoredVersion version, long restoredUntilMillis) {
         if (scope.partition().logged()) {
+            boolean namesClass = (kind == ObjectChange.Kind.CLASS_SET || kind == ObjectChange.Kind.RESTORE_COMPLETED)
+                    && ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS);
             String type = version.attributes().headers().getOrDefault("content-type", "");
             BucketLog.append(
                     tx,
@@ -178,8 +191,15 @@ public final class KeyVersions {
                             version.size(),
                             version.etag(),
                             type.length() > MAX_LOGGED_TYPE_CHARS ? "" : type,
-                            scope.origin()));
+                            scope.origin(),
+                            namesClass ? classOf(version) : "",
+                            namesClass ? restoredUntilMillis : 0));
         }
+    }
+
+    private static String classOf(StoredVersion version) {
+        String name = ClassMark.nameIn(version.attributes());
+        return name.isEmpty() ? "STANDARD" : name;
     }
 
     /** Stores a version that {@link #find} returned with other attributes. */

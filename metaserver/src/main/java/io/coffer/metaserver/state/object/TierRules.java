@@ -161,7 +161,7 @@ public final class TierRules {
             StoredVersion version = find(versions, done.version());
             if (version != null) {
                 markRestored(tx, stamp, done);
-                versions.replace(version, ObjectChange.Kind.RESTORE_COMPLETED);
+                versions.logRestored(version, done.expiresMillis());
             }
         }
         tx.delete(TierRows.RESTORES, row);

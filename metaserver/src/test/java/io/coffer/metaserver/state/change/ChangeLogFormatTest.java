@@ -4,11 +4,14 @@ import static io.coffer.metaserver.machine.TestGroup.BUCKET;
 import static io.coffer.metaserver.machine.TestGroup.PARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.id.VersionId;
 import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Origin;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.change.ChangeCommand;
+import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.common.metadata.change.RefusedChange;
 import io.coffer.common.metadata.change.Subscription;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
@@ -76,5 +79,32 @@ class ChangeLogFormatTest {
         ByteBuffer golden = ByteBuffer.wrap(HEX.parseHex("0a060a0163120164"));
         assertThat(Subscription.encode(SUBSCRIPTIONS)).isEqualTo(golden);
         assertThat(Subscription.decode(golden)).isEqualTo(SUBSCRIPTIONS);
+    }
+
+    @Test
+    void theRowsOfAChangeThatIsSetAside() {
+        RefusedChange change = new RefusedChange(3, "k", StandardCharsets.UTF_8.encode("m"));
+        assertThat(HEX.formatHex(ChangeRows.setAside(BUCKET, "c", 3)))
+                .isEqualTo("10000000000000000763000000000000000003");
+        assertThat(HEX.formatHex(ChangeRows.setAsideCount(BUCKET, "c"))).isEqualTo("11000000000000000763");
+        assertThat(HEX.formatHex(change.toMessage().toByteArray())).isEqualTo("080312016b1a016d");
+    }
+
+    @Test
+    void theEntryOfACompletedRestore() {
+        ObjectChange change = new ObjectChange(
+                1,
+                ObjectChange.Kind.RESTORE_COMPLETED,
+                ObjectChange.Cause.BY_CLIENT,
+                "k",
+                new VersionId(1),
+                false,
+                0,
+                "",
+                "",
+                Origin.UNKNOWN,
+                "C",
+                2);
+        assertThat(HEX.formatHex(change.toMessage().toByteArray())).isEqualTo("0801101622016b28015200a2010143a80102");
     }
 }

@@ -8,6 +8,7 @@ import static io.coffer.metaserver.machine.TestGroup.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.RequestId;
@@ -26,7 +27,9 @@ import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.change.ChangeTotals;
 import io.coffer.common.metadata.change.ChangesPage;
 import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.common.metadata.change.RefusedChange;
 import io.coffer.common.metadata.change.Subscription;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.DeleteTarget;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
@@ -180,7 +183,7 @@ class ChangeRulesTest {
         assertThat(advance("slow", 99, "").position()).as("nor past the end").isEqualTo(3);
         assertThat(storedEntries()).isZero();
         assertThat(due(Long.MAX_VALUE).logs()).isEmpty();
-        assertThat(due(0).totals()).isEqualTo(new ChangeTotals(1, 0, ChangeTotals.EMPTY.maxBytes(), 0, 0));
+        assertThat(due(0).totals()).isEqualTo(new ChangeTotals(1, 0, ChangeTotals.EMPTY.maxBytes(), 0, 0, 0));
     }
 
     @Test
@@ -312,6 +315,62 @@ class ChangeRulesTest {
         assertThat(due(Long.MAX_VALUE).logs()).singleElement().matches(ChangeLogsReply.Log::closed);
         group.tell(new ChangeCommand.TrimChangeLog(BUCKET, true));
         subscribe("late");
+        assertThat(due(Long.MAX_VALUE))
+                .isEqualTo(new ChangeLogsReply(ChangeTotals.EMPTY, List.of(), ByteBuffer.allocate(0)));
+    }
+
+    private void setAside(String consumer, long number) throws RefusedException {
+        group.tell(new ChangeCommand.SetChangeAside(
+                BUCKET, consumer, GATEWAY, new RefusedChange(number, "key", ByteBuffer.allocate(1))));
+    }
+
+    @Test
+    void changesThatAreSetAsideAreBoundedAndOutlastTheirEntries() throws RefusedException {
+        group.tell(new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+        subscribe("hook");
+        int last = StateLimits.MAX_SET_ASIDE + 1;
+        write(PARTITION, last);
+        for (int number = 1; number < last; number++) {
+            setAside("hook", number);
+        }
+        setAside("hook", 1);
+        assertThat(refusal(() -> setAside("hook", last))).isEqualTo(Refusal.ENTITY_IN_USE);
+        assertThat(refusal(() -> setAside("hook", last + 1))).isEqualTo(Refusal.INVALID_ARGUMENT);
+        assertThat(consumer(BUCKET).waiting()).isOne();
+
+        group.tell(new ChangeCommand.DeleteSetAside(BUCKET, "hook", List.of(1L, 1L, 5000L)));
+        setAside("hook", last);
+        assertThat(storedEntries()).isZero();
+        assertThat(due(Long.MAX_VALUE).logs()).hasSize(1);
+        assertThat(due(Long.MAX_VALUE / 2).logs()).isEmpty();
+        assertThat(consumer(BUCKET).setAside()).isEqualTo(StateLimits.MAX_SET_ASIDE);
+        assertThat(due(0).totals().setAside()).isEqualTo(StateLimits.MAX_SET_ASIDE);
+        assertThat(group.ask(new ChangeQuery.ReadSetAside(BUCKET, "hoo", 0)).changes())
+                .isEmpty();
+
+        subscribe();
+        assertThat(group.ask(new ChangeQuery.ReadSetAside(BUCKET, "hook", 0)).changes())
+                .isEmpty();
+        assertThat(due(Long.MAX_VALUE))
+                .isEqualTo(new ChangeLogsReply(ChangeTotals.EMPTY, List.of(), ByteBuffer.allocate(0)));
+    }
+
+    @Test
+    void aDeletedBucketKeepsItsChangesAsideForAWeek() throws RefusedException {
+        group.tell(new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+        subscribe("hook");
+        write(PARTITION, 1);
+        group.tell(TestGroup.delete("key", null, Versioning.UNVERSIONED));
+        setAside("hook", 2);
+        group.tell(new PartitionCommand.ClosePartition(BUCKET, PARTITION.partition()));
+        assertThat(due(Long.MAX_VALUE / 2).logs())
+                .as("it is trimmed periodically")
+                .hasSize(1);
+        group.tell(new ChangeCommand.TrimChangeLog(BUCKET, true));
+        assertThat(consumer(BUCKET).setAside()).isOne();
+
+        group.pass(StateLimits.CHANGE_RETENTION.plusMinutes(1).toMillis());
+        group.tell(new ChangeCommand.TrimChangeLog(BUCKET, true));
         assertThat(due(Long.MAX_VALUE))
                 .isEqualTo(new ChangeLogsReply(ChangeTotals.EMPTY, List.of(), ByteBuffer.allocate(0)));
     }

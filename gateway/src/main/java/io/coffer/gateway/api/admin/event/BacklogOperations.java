@@ -43,6 +43,10 @@ final class BacklogOperations {
             @Meaning("The changes that were dropped, and of which the target has not been told yet.")
             long lost,
 
+            @Meaning(
+                    "The events that the target has always refused, and that are kept until they are resent or discarded.")
+            long setAside,
+
             @Meaning("The time of the oldest waiting change; empty for none.")
             String oldest,
 
@@ -74,7 +78,7 @@ final class BacklogOperations {
                     group,
                     Long.MAX_VALUE,
                     log -> log.consumers().stream()
-                            .filter(one -> one.isBehind() && isOfEvents(one))
+                            .filter(one -> (one.isBehind() || one.setAside() > 0) && isOfEvents(one))
                             .forEach(one -> sums.merge(
                                     new Subscriber(log.bucket(), one.cursor().consumer()), one, ChangeLogs::sum))));
         }
@@ -116,6 +120,7 @@ final class BacklogOperations {
                 target.name(),
                 consumer.waiting(),
                 consumer.lost(),
+                consumer.setAside(),
                 time(consumer.oldestMillis()),
                 time(cursor.deliveredMillis()),
                 target.failureFor(operator, cursor.failure()));

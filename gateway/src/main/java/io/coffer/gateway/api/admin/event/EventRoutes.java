@@ -26,8 +26,11 @@ public final class EventRoutes {
         Field.text("password", "The user's password, or without a user a token."),
         Field.text(
                 "signingSecret", "The key of a webhook's signatures. Default: a new one, which the answer shows once."),
-        Field.text("ca", "The certificates to trust, in PEM. Default: the public authorities.")
+        Field.text("ca", "The certificates to trust, in PEM. Default: the public authorities."),
+        Field.flag("setAside", "Set an event aside if the target always refuses it but accepts others.")
     };
+
+    private static final Field AFTER = Field.text("after", "The 'next' of the previous answer.");
 
     private EventRoutes() {}
 
@@ -57,6 +60,26 @@ public final class EventRoutes {
                                 "Sends a test event. 502 TargetFailed with the cause.")
                         .does(targets::test),
                 route(
+                                "ListSetAsideEvents",
+                                "GET " + OF_CLUSTER + "/set-aside",
+                                FULL,
+                                "Lists the events that were set aside for a target.")
+                        .paged()
+                        .lists(TargetOperations.ListedSetAsideEvent.class, targets::listSetAside),
+                route(
+                                "ResendSetAsideEvents",
+                                "POST " + OF_CLUSTER + "/resend",
+                                OPERATIONS,
+                                "Sends some of those events again. Refused ones stay. 502 TargetFailed with the cause.")
+                        .body(AFTER)
+                        .answers(TargetOperations.ResentEvents.class, targets::resend),
+                route(
+                                "DiscardSetAsideEvents",
+                                "DELETE " + OF_CLUSTER + "/set-aside",
+                                FULL,
+                                "Deletes all of those events.")
+                        .answers(TargetOperations.DiscardedEvents.class, targets::discard),
+                route(
                                 "ListAccountEventTargets",
                                 "GET accounts/{account}/event-targets",
                                 READ_ONLY.orOwn("admin:ListEventTargets"),
@@ -77,6 +100,26 @@ public final class EventRoutes {
                                 OWN,
                                 "Sends a test event. 502 TargetFailed with the cause.")
                         .does(targets::test),
+                route(
+                                "ListAccountSetAsideEvents",
+                                "GET " + OF_ACCOUNT + "/set-aside",
+                                OWN,
+                                "Lists the events that were set aside for a target.")
+                        .paged()
+                        .lists(TargetOperations.ListedSetAsideEvent.class, targets::listSetAside),
+                route(
+                                "ResendAccountSetAsideEvents",
+                                "POST " + OF_ACCOUNT + "/resend",
+                                OWN,
+                                "Sends some of those events again. Refused ones stay. 502 TargetFailed with the cause.")
+                        .body(AFTER)
+                        .answers(TargetOperations.ResentEvents.class, targets::resend),
+                route(
+                                "DiscardAccountSetAsideEvents",
+                                "DELETE " + OF_ACCOUNT + "/set-aside",
+                                OWN,
+                                "Deletes all of those events.")
+                        .answers(TargetOperations.DiscardedEvents.class, targets::discard),
                 route(
                                 "GetEventBacklog",
                                 "GET events",

@@ -8,8 +8,10 @@ import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.event.BucketEvents;
+import io.coffer.gateway.feature.event.SetAsideEvents;
 import io.coffer.gateway.feature.event.sender.EventTarget;
 import io.coffer.gateway.feature.event.sender.EventTargets;
 import io.coffer.gateway.feature.event.sender.TargetId;
@@ -40,7 +42,36 @@ final class TargetOperations {
 
             @Meaning(
                     "The names of the accounts that may use a target of the cluster, or *. Empty in the list of an account.")
-            List<String> accounts) {}
+            List<String> accounts,
+
+            @Meaning("Whether an event that it always refuses is set aside.")
+            boolean setAside,
+
+            @Meaning("The reason why it may lose events that it has acknowledged; empty for none.")
+            String warning) {}
+
+    record ListedSetAsideEvent(
+            String bucket,
+            @Meaning("Empty for the notice of a loss.") String key,
+            @Meaning("Such as s3:ObjectCreated:Put.") String event,
+            @Meaning("The time at which it was set aside.") String time,
+
+            @Meaning("The cause of its last refusal before that time.")
+            String failure,
+
+            @Meaning("The message, in JSON.") String message) {}
+
+    record ResentEvents(
+            int delivered,
+            @Meaning("The events that stay set aside.") int refused,
+
+            @Meaning("The cause of the last refusal; empty for none.")
+            String failure,
+
+            @Meaning("The 'after' of the call that continues; empty at the end.")
+            String next) {}
+
+    record DiscardedEvents(int discarded) {}
 
     record StoredEventTarget(
             String name,
@@ -76,7 +107,9 @@ final class TargetOperations {
                 url,
                 target.format().name().toLowerCase(Locale.ROOT),
                 target.id().belongsToCluster() ? "cluster" : "account",
-                accounts);
+                accounts,
+                target.setsAside(),
+                target.warning());
     }
 
     StoredEventTarget put(AdminRequest request) throws AdminException, RefusedException, RequestException {
@@ -95,7 +128,7 @@ final class TargetOperations {
         List<String> accounts =
                 id.belongsToCluster() ? reach.idsOrAll(request, request.optional("accounts")) : List.of();
         try {
-            EventTargets.Stored stored = events.targets().put(id, secrets, format, accounts);
+            EventTargets.Stored stored = events.targets().put(id, secrets, format, accounts, request.flag("setAside"));
             request.note("url", stored.target().url());
             return new StoredEventTarget(id.name(), id.arn(), stored.signingSecret());
         } catch (IllegalArgumentException e) {
@@ -114,6 +147,55 @@ final class TargetOperations {
             throw new AdminException(
                     502, "TargetFailed", "the target has not acknowledged the test event: " + e.getMessage());
         }
+    }
+
+    Page<ListedSetAsideEvent> listSetAside(AdminRequest request)
+            throws AdminException, RefusedException, RequestException {
+        List<SetAsideEvents.Found> found =
+                events.setAside().list(id(request), position(request.parameter("after")), request.limit());
+        if (found.isEmpty() && request.parameter("after").isEmpty()) {
+            existing(request);
+        }
+        return Page.of(
+                found.stream()
+                        .map(one -> new ListedSetAsideEvent(
+                                one.event().bucket(),
+                                one.key(),
+                                one.event().name(),
+                                Times.text(one.event().millis()),
+                                one.event().failure(),
+                                one.event().message().json()))
+                        .toList(),
+                found.size() < request.limit() ? "" : found.getLast().position());
+    }
+
+    ResentEvents resend(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        try {
+            SetAsideEvents.Resent resent =
+                    events.setAside().resend(existing(request), position(request.optional("after")));
+            return new ResentEvents(resent.delivered(), resent.refused(), resent.failure(), resent.next());
+        } catch (IOException e) {
+            throw new AdminException(
+                    502,
+                    "TargetFailed",
+                    "the target takes no events, so the remaining ones stay set aside: " + e.getMessage());
+        }
+    }
+
+    DiscardedEvents discard(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        int discarded = events.setAside().discard(id(request));
+        if (discarded == 0) {
+            existing(request);
+        }
+        request.note("discarded", Integer.toString(discarded));
+        return new DiscardedEvents(discarded);
+    }
+
+    private static String position(String after) throws AdminException {
+        if (!SetAsideEvents.isPosition(after)) {
+            throw AdminException.invalid("'after' must be the 'next' of an earlier answer");
+        }
+        return after;
     }
 
     private EventTarget existing(AdminRequest request) throws AdminException, RequestException {

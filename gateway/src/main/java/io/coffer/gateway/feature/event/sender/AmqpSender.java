@@ -62,7 +62,7 @@ final class AmqpSender implements EventSender {
                 .build();
         publisher.channel().basicPublish(exchange, routingKey, true, properties, message.body());
         if (!publisher.channel().waitForConfirms(TIMEOUT.toMillis())) {
-            throw new IOException("the broker has refused the message");
+            throw new MessageRefusedException("the broker has refused the message");
         }
         if (publisher.returned().get()) {
             throw new IOException("no queue is bound to the exchange with this routing key");

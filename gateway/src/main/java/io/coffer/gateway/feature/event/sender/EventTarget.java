@@ -1,6 +1,8 @@
 package io.coffer.gateway.feature.event.sender;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * A target as it is stored. See {@code docs/internals/formats/change-log.md}.
@@ -8,9 +10,18 @@ import java.util.List;
  * @param url without its secret parts
  * @param accounts the ids of the accounts that may use a target of the cluster, or {@link #EVERYONE}
  * @param sealed its {@link TargetSecrets} as JSON, sealed with the cluster key, in Base64
+ * @param setsAside whether an event that it always refuses is set aside
+ * @param warning the {@link EventSender#warning} of the last connection
  */
 public record EventTarget(
-        TargetId id, TargetKind kind, String url, Format format, List<String> accounts, String sealed) {
+        TargetId id,
+        TargetKind kind,
+        String url,
+        Format format,
+        List<String> accounts,
+        String sealed,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean setsAside,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String warning) {
     public static final String EVERYONE = "*";
 
     /** The form of its messages. */
@@ -21,6 +32,11 @@ public record EventTarget(
 
     public EventTarget {
         accounts = List.copyOf(accounts);
+        warning = Objects.requireNonNullElse(warning, "");
+    }
+
+    EventTarget withWarning(String text) {
+        return new EventTarget(id, kind, url, format, accounts, sealed, setsAside, text);
     }
 
     /** Whether the buckets of an account may send their events to it. */

@@ -18,13 +18,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Stores the targets of the cluster, and those of each account. Thread-safe. */
 public final class EventTargets {
     private static final int MAX_OF_CLUSTER = 100;
     private static final int MAX_OF_ACCOUNT = 20;
-    private static final JsonMapper JSON = JsonMapper.shared();
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .build();
 
     private final MetadataService metadata;
     private final Sealer sealer;
@@ -62,7 +65,8 @@ public final class EventTargets {
      *
      * @throws IllegalArgumentException with the cause, if the definition is wrong or there are too many targets
      */
-    public Stored put(TargetId id, TargetSecrets given, EventTarget.Format format, List<String> accounts)
+    public Stored put(
+            TargetId id, TargetSecrets given, EventTarget.Format format, List<String> accounts, boolean setsAside)
             throws RefusedException, RequestException {
         if (!TargetId.NAME.matcher(id.name()).matches()) {
             throw new IllegalArgumentException(
@@ -78,6 +82,11 @@ public final class EventTargets {
             throw new RequestException(
                     RequestError.UPGRADE_UNFINISHED, "Events wait for 'coffer admin upgrade finish'.");
         }
+        if (setsAside && !metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+            throw new RequestException(
+                    RequestError.UPGRADE_UNFINISHED,
+                    "Events can be set aside only after 'coffer admin upgrade finish'.");
+        }
         ByteBuffer sealed = sealer.seal(id.consumer(), JSON.writeValueAsBytes(secrets));
         EventTarget target = new EventTarget(
                 id,
@@ -87,7 +96,9 @@ public final class EventTargets {
                 accounts,
                 StandardCharsets.US_ASCII
                         .decode(Base64.getEncoder().encode(sealed))
-                        .toString());
+                        .toString(),
+                setsAside,
+                "");
         int most = id.belongsToCluster() ? MAX_OF_CLUSTER : MAX_OF_ACCOUNT;
         value(id.account()).update(targets -> {
             List<EventTarget> next = Stream.concat(without(targets, id).stream(), Stream.of(target))
@@ -103,6 +114,16 @@ public final class EventTargets {
 
     public void remove(TargetId id) throws RefusedException, RequestException {
         value(id.account()).update(targets -> without(targets, id));
+    }
+
+    /** Stores a warning for the lists of targets, unless the target has been set again. Before version 7 of the cluster, it does nothing. */
+    void noteWarning(EventTarget target, String warning) throws RefusedException, RequestException {
+        if (metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+            value(target.id().account())
+                    .update(targets -> targets.stream()
+                            .map(one -> one.sealed().equals(target.sealed()) ? one.withWarning(warning) : one)
+                            .toList());
+        }
     }
 
     TargetSecrets secretsOf(EventTarget target) throws IOException {

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.event.sender;
 
+import io.coffer.gateway.core.outbound.Failures;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -8,6 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Sends to a topic of Kafka, and waits for all its replicas that are in sync. */
@@ -62,9 +65,17 @@ final class KafkaSender implements EventSender {
     }
 
     @Override
-    public void send(EventMessage message) throws ExecutionException, InterruptedException, TimeoutException {
-        producer.send(new ProducerRecord<>(topic, message.key(), message.json()))
-                .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    public void send(EventMessage message)
+            throws MessageRefusedException, ExecutionException, InterruptedException, TimeoutException {
+        try {
+            producer.send(new ProducerRecord<>(topic, message.key(), message.json()))
+                    .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof RecordTooLargeException || e.getCause() instanceof InvalidRecordException) {
+                throw new MessageRefusedException(Failures.reason(e));
+            }
+            throw e;
+        }
     }
 
     @Override

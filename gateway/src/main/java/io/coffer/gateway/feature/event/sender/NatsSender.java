@@ -41,6 +41,8 @@ final class NatsSender implements EventSender {
                 .connectionName("Coffer")
                 .connectionTimeout(TIMEOUT)
                 .noReconnect()
+                // Each message under way has a ping. Beyond this limit, the library would hang up and report a success.
+                .maxPingsOut(Integer.MAX_VALUE)
                 .errorListener(failure);
         if (!secrets.user().isEmpty()) {
             options.userInfo(secrets.user().toCharArray(), secrets.password().toCharArray());
@@ -58,11 +60,19 @@ final class NatsSender implements EventSender {
     }
 
     @Override
-    public void send(EventMessage message)
-            throws IOException, JetStreamApiException, InterruptedException, TimeoutException {
+    public void send(EventMessage message) throws IOException, InterruptedException, TimeoutException {
+        long limit = connection.getMaxPayload();
+        if (limit > 0 && message.body().length > limit) {
+            throw new MessageRefusedException("the message is larger than the server allows");
+        }
         if (!jetStream) {
             connection.publish(subject, message.body());
             connection.flush(TIMEOUT);
+            requireNoError();
+            // A flush also returns if the connection has ended.
+            if (connection.getStatus() != Connection.Status.CONNECTED) {
+                throw new IOException("the server has closed the connection");
+            }
             return;
         }
         try {
@@ -75,9 +85,20 @@ final class NatsSender implements EventSender {
                                     .messageId(message.id())
                                     .streamTimeout(TIMEOUT)
                                     .build());
+        } catch (JetStreamApiException e) {
+            throw new MessageRefusedException("the stream has refused the message: " + e.getMessage());
         } catch (IOException e) {
+            requireNoError();
             throw new IOException("no stream has stored the message (" + e.getMessage()
                     + "); without JetStream, add ?jetstream=false to the URL");
+        }
+    }
+
+    /** The server reports a forbidden subject before it answers the flush, and keeps the connection. The listener would hear of it too late. */
+    private void requireNoError() throws IOException {
+        String error = connection.getLastError();
+        if (error != null && !error.isEmpty()) {
+            throw new IOException("the server has refused the message: " + error);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.coffer.gateway.feature.event.sender;
 
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.outbound.Failures;
 import io.coffer.gateway.core.outbound.ForbiddenAddressException;
 import io.coffer.gateway.core.outbound.Outbound;
@@ -16,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,9 +31,11 @@ public final class TargetConnections implements AutoCloseable {
     private final EventTargets targets;
     private final Outbound outbound;
     private final InstantSource clock;
-    private final Map<EventTarget, Connection> open = new ConcurrentHashMap<>();
 
-    private record Connection(CompletableFuture<EventSender> sender, AtomicLong usedMillis) {}
+    /** The key is the sealed definition, which differs each time a target is set. */
+    private final Map<String, Connection> open = new ConcurrentHashMap<>();
+
+    private record Connection(CompletableFuture<EventSender> sender, AtomicLong usedMillis, AtomicBoolean warned) {}
 
     public TargetConnections(EventTargets targets, Outbound outbound, InstantSource clock) {
         this.targets = targets;
@@ -41,27 +46,52 @@ public final class TargetConnections implements AutoCloseable {
     /**
      * Returns once the target has acknowledged the message. After a failure the next message connects again.
      *
-     * @throws IOException with a short reason that has no secret
+     * @throws IOException with a short reason that has no secret; a {@link MessageRefusedException} if the cause may lie in the message
      */
     public void send(EventTarget target, EventMessage message) throws IOException {
         Connection connection = open.computeIfAbsent(
-                target,
+                target.sealed(),
                 _ -> new Connection(
-                        CompletableFuture.supplyAsync(() -> connect(target), Thread::startVirtualThread),
-                        new AtomicLong(clock.millis())));
+                        CompletableFuture.supplyAsync(
+                                () -> announce(target, connect(target)), Thread::startVirtualThread),
+                        new AtomicLong(clock.millis()),
+                        new AtomicBoolean()));
         connection.usedMillis().set(clock.millis());
         try {
-            connection
-                    .sender()
-                    .get(EventSender.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .send(message);
+            EventSender sender = connection.sender().get(EventSender.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            sender.send(message);
+            if (!sender.warning().equals(target.warning())
+                    && !connection.warned().getAndSet(true)) {
+                connection.warned().set(note(target, sender.warning()));
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the gateway is stopping");
         } catch (Exception e) {
             LOG.debug("target {} has failed", target.id().name(), e);
-            drop(target, connection);
-            throw new IOException(Failures.reason(e), e);
+            drop(target.sealed(), connection);
+            throw e instanceof MessageRefusedException
+                    ? new MessageRefusedException(Failures.reason(e))
+                    : new IOException(Failures.reason(e), e);
+        }
+    }
+
+    private static EventSender announce(EventTarget target, EventSender sender) {
+        if (!sender.warning().isEmpty()) {
+            LOG.warn("the event target {} is unreliable. {}", target.id().name(), sender.warning());
+        }
+        return sender;
+    }
+
+    /** Returns false if it must be tried again. */
+    private boolean note(EventTarget target, String warning) {
+        try {
+            targets.noteWarning(target, warning);
+            return true;
+        } catch (RefusedException | RequestException e) {
+            LOG.debug(
+                    "the warning of the target {} is stored later", target.id().name(), e);
+            return false;
         }
     }
 
@@ -78,7 +108,7 @@ public final class TargetConnections implements AutoCloseable {
                 case KAFKA -> new KafkaSender(url, secrets);
                 case AMQP -> new AmqpSender(url, secrets);
                 case NATS -> new NatsSender(url, secrets);
-                case MQTT -> new MqttSender(url, secrets);
+                case MQTT -> new MqttSender(url, secrets, guard);
             };
         } catch (Exception e) {
             throw new CompletionException(e);
@@ -96,17 +126,17 @@ public final class TargetConnections implements AutoCloseable {
         }
     }
 
-    private void drop(EventTarget target, Connection connection) {
-        if (open.remove(target, connection)) {
+    private void drop(String key, Connection connection) {
+        if (open.remove(key, connection)) {
             connection.sender().thenAcceptAsync(EventSender::close, Thread::startVirtualThread);
         }
     }
 
     /** Closes the senders that have been idle, such as those of changed and removed targets. */
     public void closeIdle() {
-        open.forEach((target, connection) -> {
+        open.forEach((key, connection) -> {
             if (clock.millis() - connection.usedMillis().get() > IDLE.toMillis()) {
-                drop(target, connection);
+                drop(key, connection);
             }
         });
     }

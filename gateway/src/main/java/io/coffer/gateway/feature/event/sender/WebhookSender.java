@@ -12,10 +12,13 @@ import java.time.InstantSource;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import javax.crypto.Mac;
 
 /** Posts each message with the signature of <a href="https://www.standardwebhooks.com">Standard Webhooks</a>. */
 final class WebhookSender implements EventSender {
+    /** These statuses say that the server is slow or busy. With any other, a consumer may refuse the message itself. */
+    private static final Set<Integer> BUSY = Set.of(408, 429, 503, 504);
 
     private final URI uri;
     private final TargetSecrets secrets;
@@ -59,7 +62,8 @@ final class WebhookSender implements EventSender {
         }
         WebAnswer answer = client.post(uri, headers, body);
         if (!answer.isSuccess()) {
-            throw new IOException(uri.getHost() + " answers with status " + answer.status());
+            String reason = uri.getHost() + " answers with status " + answer.status();
+            throw BUSY.contains(answer.status()) ? new IOException(reason) : new MessageRefusedException(reason);
         }
     }
 

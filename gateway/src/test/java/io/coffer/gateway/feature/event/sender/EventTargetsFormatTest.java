@@ -15,7 +15,14 @@ class EventTargetsFormatTest {
         ByteBuffer golden = StandardCharsets.UTF_8.encode("""
                 [{"id":{"account":"","name":"n"},"kind":"KAFKA","url":"u","format":"MINIO","accounts":["*"],"sealed":"AQ=="}]""");
         List<EventTarget> targets = List.of(new EventTarget(
-                new TargetId("", "n"), TargetKind.KAFKA, "u", EventTarget.Format.MINIO, List.of("*"), "AQ=="));
+                new TargetId("", "n"),
+                TargetKind.KAFKA,
+                "u",
+                EventTarget.Format.MINIO,
+                List.of("*"),
+                "AQ==",
+                false,
+                ""));
 
         assertThat(EventTargets.encode(targets)).isEqualTo(golden);
         assertThat(EventTargets.decode(golden)).isEqualTo(targets);
@@ -28,5 +35,16 @@ class EventTargetsFormatTest {
                 {"url":"1","user":"2","password":"3","signingSecret":"4","ca":"5"}""");
         assertThat(new TargetId("123456789012", "n").consumer()).isEqualTo("event:123456789012:n");
         assertThat(TargetId.ofConsumer("event::n")).contains(new TargetId("", "n"));
+    }
+
+    @Test
+    void theMembersOfVersion7() {
+        ByteBuffer golden = StandardCharsets.UTF_8.encode("""
+                [{"id":{"account":"","name":"n"},"kind":"MQTT","url":"u","format":"AMAZON","accounts":[],"sealed":"AQ==","setsAside":true,"warning":"w"}]""");
+        List<EventTarget> targets = List.of(new EventTarget(
+                new TargetId("", "n"), TargetKind.MQTT, "u", EventTarget.Format.AMAZON, List.of(), "AQ==", true, "w"));
+
+        assertThat(EventTargets.encode(targets)).isEqualTo(golden);
+        assertThat(EventTargets.decode(golden)).isEqualTo(targets);
     }
 }

@@ -1,0 +1,29 @@
+package io.coffer.common.metadata.change;
+
+import io.coffer.common.codec.Messages;
+import io.coffer.proto.metadata.ChangeMessages;
+import java.nio.ByteBuffer;
+
+/**
+ * An entry of a change log that a consumer has set aside. It outlasts the entry itself.
+ *
+ * @param key the object's key, which decides the group that keeps it after a cut; empty if both keep it
+ * @param content the consumer's own record of it
+ */
+public record RefusedChange(long number, String key, ByteBuffer content) {
+    public RefusedChange {
+        content = content.asReadOnlyBuffer();
+    }
+
+    public ChangeMessages.RefusedChange toMessage() {
+        return ChangeMessages.RefusedChange.newBuilder()
+                .setNumber(number)
+                .setKey(key)
+                .setContent(Messages.wrap(content))
+                .build();
+    }
+
+    public static RefusedChange fromMessage(ChangeMessages.RefusedChange m) {
+        return new RefusedChange(m.getNumber(), m.getKey(), m.getContent().asReadOnlyByteBuffer());
+    }
+}

@@ -1,0 +1,12 @@
+package io.coffer.gateway.feature.event.sender;
+
+import java.io.IOException;
+
+/** A target was reached, and has refused a message for a reason that may lie in the message. */
+public final class MessageRefusedException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    MessageRefusedException(String reason) {
+        super(reason);
+    }
+}
