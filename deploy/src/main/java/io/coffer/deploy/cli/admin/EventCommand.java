@@ -158,18 +158,23 @@ final class EventCommand extends Noun {
         tell("POST", owner.path(name, "test"));
         if (!admin.printsJson()) {
             admin.print("The target has acknowledged the test event.");
-            try (AdminClient client = admin.client()) {
-                client.get(owner.path())
-                        .path("items")
-                        .valueStream()
-                        .filter(target -> target.path("name").asString().equals(name))
-                        .findFirst()
-                        .map(target -> target.path("warning").asString(""))
-                        .filter(warning -> !warning.isEmpty())
-                        .ifPresent(warning -> admin.print("Warning: " + warning));
+            if (owner.account.isEmpty()) {
+                printWarning(name);
             }
         }
         return 0;
+    }
+
+    /** Only brokers have warnings, and they are targets of the cluster. */
+    private void printWarning(String name) throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            for (JsonNode target : client.list(Map.of(), "event-targets")) {
+                String warning = target.path("warning").asString("");
+                if (target.path("name").asString().equals(name) && !warning.isEmpty()) {
+                    admin.print("Warning: " + warning);
+                }
+            }
+        }
     }
 
     @Command(
