@@ -240,6 +240,7 @@ final class ArchitectureTest {
                         "ClusterLayout", // It and the next ones read their own stored data.
                         "StoredInventories",
                         "EventRules",
+                        "SetAsideEvent",
                         "Remotes",
                         "TierOwner",
                         "TierState",
