@@ -110,7 +110,7 @@ public enum JobKind {
             Ownership.SHARE,
             Pause.ALLOWED,
             "",
-            "Deletes unused objects in remote tiers, and recalls and removes storage classes."),
+            "Deletes unused objects in remote tiers, searches for lost ones, and recalls and removes storage classes."),
     USAGE_EXPIRY(Ownership.SHARE, Pause.ALLOWED, "", "Deletes the usage records that are older than thirteen months."),
     USAGE_STORAGE(
             Ownership.SHARE,

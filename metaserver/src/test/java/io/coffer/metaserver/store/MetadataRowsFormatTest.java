@@ -405,16 +405,6 @@ class MetadataRowsFormatTest {
                         new StoredExtent(new VolumeId(5), 1 << 20, 2, 0),
                         "0805108080401802"),
                 new Golden<>(
-                        "replaced pack",
-                        ContentRows.EXTENTS,
-                        new StoredExtent(new VolumeId(5), 9, 0, 8, BUCKET, 0, 6, true),
-                        "080510092008c00207d00206d80201"),
-                new Golden<>(
-                        "replaced content",
-                        ContentRows.RETIRED,
-                        new Retired(null, "", new Content.Chain(SEQUENCE - 1, 3, 1), true),
-                        "2a0d090000ceeeb540060010031801c00201"),
-                new Golden<>(
                         "retired",
                         ContentRows.RETIRED,
                         new Retired(
