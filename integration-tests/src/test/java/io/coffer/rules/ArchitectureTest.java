@@ -242,6 +242,7 @@ final class ArchitectureTest {
                         "EventRules",
                         "SetAsideEvent",
                         "Remotes",
+                        "TierLocks",
                         "TierOwner",
                         "TierState",
                         "Pairing",
