@@ -2,6 +2,7 @@ import { SimpleGrid, Stack, Text } from "@mantine/core";
 import type { ReactNode } from "react";
 import { isRefusal } from "../api/http";
 import { useBucket } from "../buckets/useBucket";
+import { AutomaticCuts } from "../hardware/AutomaticCuts";
 import { LimitCards } from "../limits/LimitCards";
 import { IndexCard } from "../search/IndexCard";
 import { Failure } from "../ui/Failure";
@@ -52,6 +53,7 @@ export default function BucketSettings() {
         <Inventories />
         <IndexCard />
         <Compression />
+        <AutomaticCuts bucket={bucket} />
         <Tags />
       </Cards>
     </Stack>

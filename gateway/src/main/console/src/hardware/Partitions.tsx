@@ -8,10 +8,10 @@ import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
 import { type Column, DataTable } from "../ui/DataTable";
 import { FormDialog, useDialog } from "../ui/Dialog";
-import { act } from "../ui/notices";
 import { Section } from "../ui/Page";
 import { useParameter } from "../ui/useParameter";
 import { Name } from "../ui/values";
+import { CutButtons } from "./AutomaticCuts";
 import { LIVE } from "./inventory";
 import { t } from "./texts";
 
@@ -66,11 +66,9 @@ function PartitionsOf({ bucket }: { bucket: string }) {
   const params = { path: { bucket } };
   const query = useAdmin("get", "/v1/buckets/{bucket}/partitions", { params }, LIVE);
   const layout = query.data;
-  const keepWhole = () => admin.PUT("/v1/buckets/{bucket}/keep-whole", { params });
-  const allowCuts = () => admin.DELETE("/v1/buckets/{bucket}/keep-whole", { params });
   return (
     <>
-      {layout?.keptWhole && <Text size="sm">{t.keptWholeText}</Text>}
+      {layout && <Text size="sm">{t.cutStates[layout.automaticCuts]}</Text>}
       {layout?.partitions
         .filter((one) => one.obstacle)
         .map((one) => (
@@ -94,9 +92,7 @@ function PartitionsOf({ bucket }: { bucket: string }) {
           >
             {t.split}
           </Button>
-          <Button variant="default" onClick={() => act(layout.keptWhole ? allowCuts : keepWhole)}>
-            {layout.keptWhole ? t.allowCuts : t.keepWhole}
-          </Button>
+          <CutButtons bucket={bucket} state={layout.automaticCuts} />
         </Group>
       )}
       {dialog}

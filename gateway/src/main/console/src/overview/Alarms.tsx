@@ -20,6 +20,7 @@ const JOBS = { label: t.open.jobs, path: "/system/jobs" };
 const PAGES: Partial<Record<Alarm["kind"], typeof HARDWARE>> = {
   BACKUP_FAILED: BACKUPS,
   BACKUP_OVERDUE: BACKUPS,
+  BUCKET_OUTGROWS_GROUP: { ...HARDWARE, path: "/hardware/groups" },
   CERTIFICATE_EXPIRED: CERTIFICATES,
   CERTIFICATE_EXPIRING: CERTIFICATES,
   CERTIFICATE_ORDER_FAILED: CERTIFICATES,

@@ -344,9 +344,26 @@ export const de: typeof en = {
   split: "Teilen",
   splitTitle: (bucket) => `${bucket} teilen`,
   splitText:
-    "Die Schlüssel ab diesem erhalten eine neue Gruppe, die nach der Teilung in der Tabelle erscheint. Das lässt sich nicht rückgängig machen.",
+    "Die Schlüssel ab diesem erhalten eine neue Gruppe, die nach der Teilung in der Tabelle erscheint. Das lässt sich nicht rückgängig machen. Umbenennen und Zusammensetzen über die Teilung hinweg sind nicht atomar.",
   cutKey: "Erster Schlüssel der neuen Partition",
   keepWhole: "Ungeteilt lassen",
   allowCuts: "Teilen erlauben",
-  keptWholeText: "Dieser Bucket bleibt ungeteilt: Seine Partitionen werden nicht weiter geteilt.",
+  allowCutsTitle: (bucket) => `Teilen von ${bucket} erlauben`,
+  allowCutsText:
+    "Der Bucket wird geteilt, sobald er seiner Metadatengruppe entwächst, auch wenn Clients Objekte umbenennen oder zusammensetzen. Über eine Teilung hinweg verschieben diese Vorgänge die Daten und sind nicht atomar. Eine Teilung lässt sich nicht rückgängig machen.",
+  automaticCuts: "Automatisches Teilen",
+  automaticCutsText:
+    "Durch Teilen wächst ein Bucket über eine Metadatengruppe hinaus, aber Umbenennungen über die Teilung hinweg sind nicht atomar.",
+  cutStates: {
+    UNTIL_RENAME:
+      "Der Bucket wird bei Bedarf geteilt, sofern Clients bis dahin keine Objekte umbenennen oder zusammensetzen.",
+    AGREED: "Der Bucket wird bei Bedarf geteilt, auch wenn Clients Objekte umbenennen oder zusammensetzen.",
+    OFF_RENAMES:
+      "Clients benennen hier Objekte um oder setzen sie zusammen. Die betroffenen Partitionen werden nicht automatisch geteilt.",
+    OFF_OLD_BUCKET:
+      "Der Bucket ist älter als die Erfassung von Umbenennungen und wird nicht automatisch geteilt. Das Erlauben setzt ein abgeschlossenes Upgrade voraus.",
+    OFF_KEPT_WHOLE: "Dieser Bucket bleibt ungeteilt: Seine Partitionen werden nicht weiter geteilt.",
+    OFF_SINGLE_NODE: "Ein einzelner Knoten teilt keine Buckets.",
+    UNKNOWN: "Der Zustand ist unbekannt, weil eine Metadatengruppe ihn nicht gemeldet hat.",
+  },
 };

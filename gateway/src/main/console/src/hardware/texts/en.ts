@@ -331,9 +331,23 @@ export const en = {
   split: "Split",
   splitTitle: (bucket: string) => `Split ${bucket}`,
   splitText:
-    "The keys from this one on get a new group, which appears in the table once the cut has taken place. This cannot be undone.",
+    "The keys from this one on get a new group, which appears in the table once the cut has taken place. This cannot be undone, and renames and compositions across the cut are not atomic.",
   cutKey: "First key of the new partition",
   keepWhole: "Keep whole",
   allowCuts: "Allow cuts",
-  keptWholeText: "This bucket is kept whole, so its partitions are not cut.",
+  allowCutsTitle: (bucket: string) => `Allow cuts of ${bucket}`,
+  allowCutsText:
+    "The bucket will be cut when it outgrows its metadata group, even if clients rename or compose objects. Across a cut, these operations move the bytes and are not atomic. A cut cannot be undone.",
+  automaticCuts: "Automatic cuts",
+  automaticCutsText: "A cut lets a bucket grow beyond one metadata group, but renames across it are not atomic.",
+  cutStates: {
+    UNTIL_RENAME: "The bucket is cut when necessary, unless clients rename or compose objects before then.",
+    AGREED: "The bucket is cut when necessary, even if clients rename or compose objects.",
+    OFF_RENAMES: "Clients rename or compose objects here, so the partitions that they use are not cut automatically.",
+    OFF_OLD_BUCKET:
+      "The bucket is older than the record of renames, so it is not cut automatically. Allowing cuts needs a finished upgrade.",
+    OFF_KEPT_WHOLE: "This bucket is kept whole, so its partitions are not cut.",
+    OFF_SINGLE_NODE: "A single-node deployment never cuts buckets.",
+    UNKNOWN: "The state is unknown, because a metadata group has not reported it.",
+  },
 };

@@ -48,6 +48,7 @@ export const de: typeof en = {
     ORPHANS_HELD: "Verwaiste Chunks zurückgehalten",
     LOCKED_VERSIONS_EXPOSED: "Gesperrte Versionen im Tier ungeschützt",
     QUOTA_NEARLY_FULL: "Kontingent fast voll",
+    BUCKET_OUTGROWS_GROUP: "Bucket entwächst seiner Gruppe",
     CERTIFICATE_ORDER_FAILED: "Zertifikatsbestellung fehlgeschlagen",
     CERTIFICATE_EXPIRING: "Zertifikat läuft bald ab",
     JOB_LATE: "Job im Verzug",

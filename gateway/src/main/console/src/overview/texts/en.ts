@@ -47,6 +47,7 @@ export const en = {
     ORPHANS_HELD: "Orphan chunks held",
     LOCKED_VERSIONS_EXPOSED: "Locked versions exposed in a tier",
     QUOTA_NEARLY_FULL: "Quota nearly full",
+    BUCKET_OUTGROWS_GROUP: "Bucket outgrows its group",
     CERTIFICATE_ORDER_FAILED: "Certificate order failed",
     CERTIFICATE_EXPIRING: "Certificate expires soon",
     JOB_LATE: "Job late",

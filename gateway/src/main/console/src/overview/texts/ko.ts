@@ -47,6 +47,7 @@ export const ko: typeof en = {
     ORPHANS_HELD: "고아 청크 보류 중",
     LOCKED_VERSIONS_EXPOSED: "계층에서 보호되지 않는 잠긴 버전",
     QUOTA_NEARLY_FULL: "할당량 거의 가득 참",
+    BUCKET_OUTGROWS_GROUP: "버킷이 그룹 한도 초과",
     CERTIFICATE_ORDER_FAILED: "인증서 발급 실패",
     CERTIFICATE_EXPIRING: "인증서 곧 만료",
     JOB_LATE: "작업 지연",

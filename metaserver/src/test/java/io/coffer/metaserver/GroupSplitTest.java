@@ -34,6 +34,7 @@ import io.coffer.common.suite.LiveFiles;
 import io.coffer.common.suite.Suite;
 import io.coffer.common.unit.DataSize;
 import io.coffer.metaserver.background.SplitLimits;
+import io.coffer.metaserver.consensus.ScrubPace;
 import io.coffer.metaserver.image.MetadataImages;
 import io.coffer.metaserver.machine.TestGroup;
 import java.io.IOException;
@@ -50,6 +51,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Real metaservers split a group through Raft while a client writes. */
 @Tag(Suite.CLUSTER)
@@ -63,6 +66,7 @@ final class GroupSplitTest {
     private MetaCluster cluster;
     private RemoteMetadataClient client;
     private final List<String> keys = new ArrayList<>();
+    private String padding = "";
 
     @BeforeEach
     void start() throws Exception {
@@ -72,7 +76,7 @@ final class GroupSplitTest {
         }
         cluster.awaitMembers(2, 0, 1, 2);
         client = cluster.client();
-        MetaCluster.tell(client, Servers.GROUP, new RaiseGroupVersion(KnownVersions.DISK_FAULTS));
+        MetaCluster.tell(client, Servers.GROUP, new RaiseGroupVersion(KnownVersions.OWN.newest()));
         MetaCluster.tell(
                 client,
                 GroupId.SYSTEM,
@@ -186,6 +190,44 @@ final class GroupSplitTest {
         assertAllKeysAreThere();
     }
 
+    /** The count of the cut meets a damaged table. It reads no blob, so the child inherits that damage through its hard links. */
+    @ParameterizedTest
+    @EnumSource(names = {"TABLE", "BLOB"})
+    void aSplitSurvivesDamagedFilesOnTheLeader(Rot kind) throws Exception {
+        padding = "b".repeat(2000);
+        while (keys.size() < 40) {
+            write();
+        }
+        int damaged = cluster.leader(Servers.GROUP);
+        cluster.server(damaged).checkpoint();
+        List<Path> files = kind.files(cluster.directory(damaged), Servers.GROUP).stream()
+                .filter(file -> file.getParent().endsWith("store"))
+                .toList();
+        assertThat(files).isNotEmpty();
+        for (Path file : files) {
+            Rot.flip(file, kind == Rot.BLOB ? 100 : 20, 0);
+        }
+
+        MetaCluster.tell(
+                client,
+                Servers.GROUP,
+                new SplitCommand.BeginCut(ref(bucket(), bucket().partitions().getFirst()), "8"));
+        await().atMost(Duration.ofMinutes(2)).until(() -> bucket().partitions().size() == 2);
+        write();
+        assertAllKeysAreThere();
+
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> cluster.server(damaged).scrubber().scrub(ScrubPace.UNLIMITED)
+                        && !cluster.server(damaged).isDamaged());
+        cluster.awaitMembers(3, 0, 1, 2);
+        assertThat(cluster.server(damaged).scrubber().scrub(ScrubPace.UNLIMITED))
+                .isTrue();
+        cluster.stop((damaged + 1) % 3);
+        write();
+        assertAllKeysAreThere();
+    }
+
     private List<Path> forkCopies(int server) throws IOException {
         return LiveFiles.walk(cluster.directory(server).resolve("raft"))
                 .filter(file -> file.getFileName().toString().startsWith("fork-"))
@@ -218,7 +260,7 @@ final class GroupSplitTest {
         routed(
                 key,
                 (group, partition) -> MetaCluster.tell(
-                        client, group, Servers.put(partition, key, "etag-" + key, WriteCondition.NONE)));
+                        client, group, Servers.put(partition, key, "etag-" + key + padding, WriteCondition.NONE)));
         keys.add(key);
     }
 
@@ -230,7 +272,7 @@ final class GroupSplitTest {
                             client,
                             group,
                             new ObjectQuery.GetObject(partition, key, VersionSelector.LATEST, new Window.Part(1))));
-            assertThat(Servers.text(found)).isEqualTo("etag-" + key);
+            assertThat(Servers.text(found)).isEqualTo("etag-" + key + padding);
         }
         Bucket bucket = bucket();
         long objects = 0;

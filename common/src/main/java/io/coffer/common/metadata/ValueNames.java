@@ -28,6 +28,7 @@ public final class ValueNames {
     public static final String BACKUP_NOTES = listed("backup-notes");
     public static final String BACKUP_MARKS = listed("backup-marks");
     public static final String RENAME_HOLD = listed("rename-hold");
+    public static final String OUTGROWN_GROUPS = listed("outgrown-groups");
     public static final String REBALANCE_PREFERENCE = listed("rebalance-preference");
     public static final String JOB_PAUSES = listed("job-pauses");
     public static final String JOB_REPORT = listed("job-report/");

@@ -96,8 +96,13 @@ class ProxiedClusterIT {
         console.button("Split").click();
         assertThat(console.find(AriaRole.TABLE, "Partitions")).containsText("Buckets 100");
         console.button("Keep whole").click();
-        assertThat(console.button("Allow cuts")).isVisible();
+        assertThat(console.page().getByText("This bucket is kept whole")).isVisible();
+        console.button("Allow cuts").click();
+        assertThat(console.page().getByText("A cut cannot be undone")).isVisible();
         console.assertAccessible();
+        console.button("Allow cuts").click();
+        assertThat(console.page().getByText("The bucket is cut when necessary, even if"))
+                .isVisible();
     }
 
     private static void drainAndUndrain(Console console, Store store) {

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.background;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ExtentId;
@@ -17,6 +18,7 @@ import io.coffer.common.metadata.split.Fork;
 import io.coffer.common.metadata.split.ForkHistory;
 import io.coffer.common.metadata.split.GetSplitStatus;
 import io.coffer.common.metadata.split.LayoutCommand;
+import io.coffer.common.metadata.split.OutgrownGroups;
 import io.coffer.common.metadata.split.PartitionsPage;
 import io.coffer.common.metadata.split.SplitCommand;
 import io.coffer.common.metadata.split.SplitQuery;
@@ -76,6 +78,11 @@ final class GroupSplit {
     private long restsAt = -1;
 
     private OptionalLong busySinceNanos = OptionalLong.empty();
+
+    /** The group's entry among the {@link OutgrownGroups}, and whether the system group is known to have it. */
+    private Optional<OutgrownGroups.Entry> noted = Optional.empty();
+
+    private boolean isNoteStored;
 
     /** The child of the pause that this leader has seen last, and the time at which it first did. */
     private @Nullable GroupId pausedFor;
@@ -153,17 +160,26 @@ final class GroupSplit {
         SplitPlan plan = new SplitPlan(parts.limits(), partitions);
         busySinceNanos = plan.isBusy() ? OptionalLong.of(busySinceNanos.orElse(now())) : OptionalLong.empty();
         Optional<SplitPlan.Choice> choice = plan.isLarge(status().bytes(), history) ? plan.bySize() : Optional.empty();
-        if (choice.isEmpty()
-                && busySinceNanos.isPresent()
-                && now() - busySinceNanos.getAsLong()
-                        >= parts.limits().busyFor().toNanos()
-                && plan.hasRoomForLoad(calls.map())) {
+        OutgrownGroups.Limit limit = choice.isPresent() ? OutgrownGroups.Limit.SIZE : OutgrownGroups.Limit.LOAD;
+        boolean newlyBusy = busySinceNanos.isPresent()
+                && now() - busySinceNanos.getAsLong() < parts.limits().busyFor().toNanos();
+        if (choice.isEmpty() && plan.isBusy() && !newlyBusy && plan.hasRoomForLoad(calls.map())) {
             choice = plan.byLoad();
         }
-        restsAt = choice.isEmpty() && !plan.isBusy() ? applied : -1;
-        if (choice.orElse(null) instanceof SplitPlan.Halve(PartitionsPage.Load load) && !mayCut(load.bucket())) {
+        Optional<OutgrownGroups.Entry> outgrown = Optional.empty();
+        boolean inOrder = choice.isEmpty();
+        if (choice.orElse(null) instanceof SplitPlan.Halve(PartitionsPage.Load load)
+                && !mayCut(load.bucket(), load.needsConsent())) {
             choice = plan.apart(load.bucket());
+            if (choice.isEmpty()) {
+                outgrown = Optional.of(new OutgrownGroups.Entry(group, load.bucket(), limit));
+            }
         }
+        // A new leader measures the load from the start, and leaves the entry of its predecessor until then.
+        if (!(inOrder && newlyBusy)) {
+            note(outgrown);
+        }
+        restsAt = inOrder && !plan.isBusy() ? applied : -1;
         if (choice.orElse(null) instanceof SplitPlan.Halve(PartitionsPage.Load load)) {
             calls.tell(
                     group,
@@ -180,15 +196,44 @@ final class GroupSplit {
                 && fork(ids -> ids.moving(buckets));
     }
 
-    private boolean mayCut(BucketId bucket)
+    /** Tells the gateways, which raise the alarm. */
+    private void note(Optional<OutgrownGroups.Entry> outgrown)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
-        return !calls.ask(GroupId.SYSTEM, new BucketQuery.GetBucketById(bucket))
+        if (!outgrown.equals(noted)) {
+            noted = outgrown;
+            isNoteStored = false;
+            outgrown.ifPresent(entry -> LOG.warn(
+                    "metadata group {} is above its limit, but the bucket with the id {} is kept whole or may rely on renames; see docs/operate/splits.md",
+                    group.value(),
+                    entry.bucket().value()));
+        }
+        if (!isNoteStored) {
+            boolean storable = calls.hasReached(KnownVersions.EVENT_HOLDS);
+            if (storable) {
+                OutgrownGroups.in(calls.systemGroup()).update(all -> all.with(group, outgrown));
+            }
+            isNoteStored = storable || outgrown.isEmpty();
+        }
+    }
+
+    /** The rules decide this again when the split finishes. Asking first spares the group a pause. */
+    private boolean mayCut(BucketId bucket, boolean needsConsent)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        return calls.ask(GroupId.SYSTEM, new BucketQuery.GetBucketById(bucket))
                 .bucket()
-                .isKeptWhole();
+                .mayBeCut(needsConsent);
     }
 
     private void forkAt(Cut cut) throws MetadataUnavailableException, RefusedException, InterruptedException {
-        if (mayCut(cut.bucket())) {
+        boolean needsConsent = cut.automatic()
+                && calls
+                        .ask(
+                                group,
+                                new SplitQuery.ListPartitions(cut.partition().value()))
+                        .partitions()
+                        .stream()
+                        .anyMatch(load -> load.partition().id().equals(cut.partition()) && load.needsConsent());
+        if (mayCut(cut.bucket(), needsConsent)) {
             fork(ids -> ids.cutting(cut.bucket(), cut.key()));
         } else {
             calls.tell(group, new SplitCommand.CancelCut());

@@ -241,7 +241,8 @@ final class RenewedCluster {
                                             wanted.closed() && found.closed(),
                                             found.uploadsAfter(),
                                             wanted.settings())
-                                    .withLogged(found.logged()));
+                                    .withLogged(found.logged())
+                                    .withRenames(found.renames()));
         });
     }
 }

@@ -18,6 +18,7 @@ import io.coffer.common.metadata.split.Fork;
 import io.coffer.common.metadata.split.ForkHistory;
 import io.coffer.common.metadata.split.LayoutCommand;
 import io.coffer.common.metadata.split.PartitionsPage;
+import io.coffer.common.metadata.split.RenameUse;
 import io.coffer.common.metadata.split.SplitStatus;
 import io.coffer.metaserver.consensus.MemberStatus;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -91,7 +92,8 @@ final class GrowingBuckets {
 
         PartitionsPage.Load load() {
             double requests = source.newRows * REQUESTS_PER_NEW_ROW / TICK_SECONDS + source.extraRequests;
-            return new PartitionsPage.Load(bucket, partition, (long) rows, 0, (long) (share * requests));
+            return new PartitionsPage.Load(
+                    bucket, partition, (long) rows, 0, (long) (share * requests), RenameUse.NONE);
         }
     }
 

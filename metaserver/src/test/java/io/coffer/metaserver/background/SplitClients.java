@@ -28,11 +28,13 @@ import io.coffer.common.metadata.change.ChangesPage;
 import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.change.Subscription;
 import io.coffer.common.metadata.object.CompleteReply;
+import io.coffer.common.metadata.object.ComposeSource;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.DeleteReply;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectCondition;
 import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.ObjectVersion;
@@ -41,6 +43,7 @@ import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.split.Cut;
 import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.time.WallClock;
@@ -77,6 +80,9 @@ final class SplitClients {
 
     private record Name(String bucket, String key) {}
 
+    /** A range of keys whose clients rely on renames. */
+    record Renamed(String bucket, Partition partition) {}
+
     private record OpenUpload(Name name, UploadId id, List<ExtentId> part) {}
 
     @FunctionalInterface
@@ -94,6 +100,9 @@ final class SplitClients {
     private final List<OpenUpload> uploads = new ArrayList<>();
     private final Deque<ExtentSlice> written = new ArrayDeque<>();
     private final Set<ExtentId> uncommitted = new HashSet<>();
+
+    /** The partitions in which a rename or a composition has succeeded, as they were then. */
+    private final Set<Renamed> renamed = new HashSet<>();
 
     /** The versions of the logged bucket that no group has delivered yet, oldest first. */
     private final Map<String, Deque<VersionId>> undelivered = new HashMap<>();
@@ -141,7 +150,12 @@ final class SplitClients {
             case 7 -> beginUpload(name);
             case 8, 9 -> continueUpload();
             case 10 -> deliver(any(metadata.map().bucketGroups()));
-            case 11 -> read(name);
+            case 11 -> {
+                read(name);
+                if (random.nextInt(10) == 0) {
+                    renameOrCompose(name);
+                }
+            }
             default -> delete(name);
         }
     }
@@ -263,6 +277,69 @@ final class SplitClients {
                         source.extents());
             }
         });
+    }
+
+    static ObjectCommand.RenameObject renaming(PartitionRef partition, String source, String key) {
+        return new ObjectCommand.RenameObject(
+                partition,
+                source,
+                null,
+                ObjectCondition.NONE,
+                key,
+                ObjectCondition.NONE,
+                Versioning.UNVERSIONED,
+                TestGroup.OWNER,
+                null);
+    }
+
+    static ObjectCommand.ComposeObject composing(
+            PartitionRef partition, String source, String key, Versioning versioning) {
+        return new ObjectCommand.ComposeObject(
+                partition,
+                key,
+                TestGroup.OWNER,
+                List.of(new ComposeSource(source, VersionSelector.LATEST, "")),
+                ObjectAttributes.EMPTY,
+                WriteCondition.NONE,
+                versioning);
+    }
+
+    /** Uses one of the objects in the partition that a cut is about to divide. */
+    void renameOrComposeIn(Cut cut) {
+        versions.keySet().stream()
+                .filter(name -> current(name) != null)
+                .filter(name -> partitionOf(metadata.bucket(name.bucket()), name.key())
+                        .id()
+                        .equals(cut.partition()))
+                .findFirst()
+                .ifPresent(this::renameOrCompose);
+    }
+
+    /** Only the bucket without versioning renames, because the reply does not name the delete marker. */
+    private void renameOrCompose(Name from) {
+        Version source = current(from);
+        Name to = new Name(from.bucket(), from.key() + any(LETTERS));
+        call(from, (group, partition) -> {
+            Partition range = partitionOf(known.get(from.bucket()), from.key());
+            if (source == null || !range.contains(to.key())) {
+                return;
+            }
+            VersionId id;
+            if (versioning(from) == Versioning.UNVERSIONED) {
+                id = metadata.attempt(group, renaming(partition, from.key(), to.key()))
+                        .version();
+                of(from).clear();
+            } else {
+                id = metadata.attempt(group, composing(partition, from.key(), to.key(), Versioning.ENABLED))
+                        .version();
+            }
+            add(to, new Version(id, false, source.size(), source.extents()));
+            renamed.add(new Renamed(from.bucket(), range));
+        });
+    }
+
+    Set<Renamed> renamed() {
+        return renamed;
     }
 
     private void append(Name name) {

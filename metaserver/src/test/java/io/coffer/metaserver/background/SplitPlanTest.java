@@ -13,6 +13,7 @@ import io.coffer.common.id.PartitionId;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.split.ForkHistory;
 import io.coffer.common.metadata.split.PartitionsPage;
+import io.coffer.common.metadata.split.RenameUse;
 import io.coffer.common.unit.DataSize;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +30,8 @@ final class SplitPlanTest {
                 new Partition(new PartitionId(bucket), "", "", GroupId.ONLY_BUCKETS, 1),
                 rows,
                 0,
-                requestsPerSecond);
+                requestsPerSecond,
+                RenameUse.NONE);
     }
 
     private static SplitPlan plan(PartitionsPage.Load... partitions) {

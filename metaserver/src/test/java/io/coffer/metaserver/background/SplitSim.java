@@ -18,8 +18,11 @@ import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.cluster.BackupMarks;
+import io.coffer.common.metadata.split.Cut;
 import io.coffer.common.metadata.split.Fork;
 import io.coffer.common.metadata.split.SplitCommand;
 import io.coffer.common.metadata.split.SplitQuery;
@@ -39,6 +42,7 @@ import io.coffer.metaserver.state.RowInvariants;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.StoredExtent;
 import io.coffer.metaserver.store.Rows;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -59,7 +63,8 @@ import org.junit.jupiter.api.Test;
 /**
  * Groups are split under writes, backups and the collection of orphans. Two leaders drive the same splits, any call may be lost, and the others take
  * steps between any two calls of a job. No chunk may be deleted while a group references it or a backup names it, every answer must match the model, and
- * in the end every split is finished or undone, and the last group that had an extent has deleted its chunks.
+ * in the end every split is finished or undone, and the last group that had an extent has deleted its chunks. Keys among which a client
+ * has renamed are cut only by an order, or after the consent of their owner.
  */
 @Tag(Suite.STORAGE)
 @Tag(Suite.QUICK)
@@ -103,6 +108,11 @@ final class SplitSim {
         /** The jobs that are in the middle of a step. */
         final Set<Step> running = new HashSet<>();
 
+        /** The accepted orders, each a bucket's name and a key, and the buckets whose owners have agreed to cuts. */
+        final Set<List<String>> ordered = new HashSet<>();
+
+        final Set<String> agreed = new HashSet<>();
+
         List<Step> splitters;
         List<Step> reclaimers;
         List<Step> collectors;
@@ -141,6 +151,8 @@ final class SplitSim {
             clients = new SplitClients(cluster, volume, time, random);
             Predicate<MetadataCall> sometimes = _ -> random.nextDouble() < faultRate;
             metadata.intercept(Interceptor.before(_ -> interleave())
+                    .andThen(Interceptor.before(call -> renameBeforeFork(call.group()))
+                            .when(call -> call.message() instanceof SplitCommand.ForkGroup))
                     .andThen(Interceptor.unavailable().when(sometimes))
                     .andThen(Interceptor.losingAnswers().when(sometimes)));
             restart();
@@ -207,6 +219,36 @@ final class SplitSim {
             }
         }
 
+        /** The leader has made its own checks by now, so only the rules can stop the cut. */
+        private void renameBeforeFork(GroupId group) {
+            Cut cut = state(group).cut();
+            if (cut != null && random.nextBoolean()) {
+                clients.renameOrComposeIn(cut);
+            }
+        }
+
+        private void agree() {
+            if (random.nextInt(40) == 0) {
+                checkCuts();
+                String bucket = SplitClients.BUCKETS.get(random.nextInt(SplitClients.BUCKETS.size()));
+                metadata.tell(new BucketCommand.SetBucketDocument(
+                        metadata.bucket(bucket).id(), DocumentKind.CUTS_ALLOWED, ByteBuffer.allocate(0)));
+                agreed.add(bucket);
+            }
+        }
+
+        private void checkCuts() {
+            for (SplitClients.Renamed range : clients.renamed()) {
+                if (!agreed.contains(range.bucket())) {
+                    assertThat(metadata.bucket(range.bucket()).partitions())
+                            .extracting(Partition::startKey)
+                            .filteredOn(key -> range.partition().contains(key)
+                                    && !key.equals(range.partition().startKey()))
+                            .allMatch(key -> ordered.contains(List.of(range.bucket(), key)), "is an ordered cut");
+                }
+            }
+        }
+
         private void step() {
             switch (random.nextInt(30)) {
                 case 0, 1, 2, 3 -> take(splitters);
@@ -225,6 +267,7 @@ final class SplitSim {
                         restart();
                     }
                 }
+                case 14 -> agree();
                 default -> clients.step();
             }
         }
@@ -261,8 +304,15 @@ final class SplitSim {
                     .findFirst()
                     .orElseThrow();
             if (random.nextInt(6) == 0) {
+                TestGroup.refusal(() -> {
+                    metadata.attempt(
+                            partition.group(), new SplitCommand.BeginCut(SplitClients.ref(bucket, partition), key));
+                    ordered.add(List.of(bucket.name(), key));
+                });
+            } else if (random.nextInt(3) == 0) {
+                // A leader begins an automatic cut, whatever has happened since it has looked at the group.
                 TestGroup.refusal(() -> metadata.attempt(
-                        partition.group(), new SplitCommand.BeginCut(SplitClients.ref(bucket, partition), key)));
+                        partition.group(), new SplitCommand.BeginCut(SplitClients.ref(bucket, partition), "")));
             }
         }
 
@@ -338,6 +388,7 @@ final class SplitSim {
 
         private void checkRows() {
             clients.checkPartitions();
+            checkCuts();
             for (GroupId group : all()) {
                 extentRows(group)
                         .forEach((extent, references) -> assertThat(references == 0 || stored().contains(extent))

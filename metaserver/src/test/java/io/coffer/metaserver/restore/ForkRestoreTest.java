@@ -2,6 +2,7 @@ package io.coffer.metaserver.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.ExtentId;
@@ -13,8 +14,10 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectCondition;
 import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.VersionSelector;
@@ -22,10 +25,13 @@ import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.split.Fork;
 import io.coffer.common.metadata.split.LayoutCommand;
+import io.coffer.common.metadata.split.RenameUse;
 import io.coffer.common.metadata.split.SplitCommand;
 import io.coffer.metaserver.machine.GroupMachine;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.query.MapListener;
+import io.coffer.metaserver.state.bucket.BucketRows;
+import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.Relatives;
 import io.coffer.metaserver.state.object.ObjectRows;
@@ -100,6 +106,27 @@ final class ForkRestoreTest extends RestoreFixture {
                     .as("the relatives of group %s", each.value())
                     .allMatch(relative -> relative.newestMillis() >= later.birthMillis());
         }
+    }
+
+    @Test
+    void theRecordOfRenamesIsRestored() throws Exception {
+        group.tell(new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+        store(COPIES, put("a", extent(COPIES)), 0, 1, 2);
+        group.tell(new ObjectCommand.RenameObject(
+                ref(bucket),
+                "a",
+                null,
+                ObjectCondition.NONE,
+                "z",
+                ObjectCondition.NONE,
+                Versioning.UNVERSIONED,
+                TestGroup.OWNER,
+                null));
+
+        assertThat(restore()).isEmpty();
+        assertThat(restored.store(TestGroup.GROUP).begin().all(BucketRows.PARTITIONS, new byte[0]))
+                .extracting(StoredPartition::renames)
+                .containsExactly(RenameUse.SEEN);
     }
 
     /** Cuts the first partition, and adds the child to the backup. */

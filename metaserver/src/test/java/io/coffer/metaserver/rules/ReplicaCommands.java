@@ -48,6 +48,9 @@ final class ReplicaCommands {
         if (type == TransferCommand.FinishRename.class) {
             return new TransferCommand.FinishRename(rename);
         }
+        if (type == TransferCommand.ReserveSource.class) {
+            return new TransferCommand.ReserveSource(rename);
+        }
         if (type == TransferCommand.ClaimSource.class) {
             return new TransferCommand.ClaimSource(rename);
         }

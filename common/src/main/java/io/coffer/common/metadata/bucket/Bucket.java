@@ -135,6 +135,16 @@ public record Bucket(
         return settings.revisionOf(DocumentKind.KEEP_WHOLE) != 0;
     }
 
+    /** Whether its owner has agreed to automatic cuts that make renames and compositions non-atomic. */
+    public boolean allowsCuts() {
+        return !isKeptWhole() && settings.revisionOf(DocumentKind.CUTS_ALLOWED) != 0;
+    }
+
+    /** Whether one of its partitions may be cut, if that cut does or does not need the owner's consent. */
+    public boolean mayBeCut(boolean needsConsent) {
+        return needsConsent ? allowsCuts() : !isKeptWhole();
+    }
+
     public Bucket withState(State newState) {
         return new Bucket(
                 id, name, owner, region, createdMillis, newState, policy, partitions, settings, tenant, anyCase);

@@ -16,6 +16,8 @@ public enum DocumentKind {
     INVENTORY,
     /** An empty document, whose presence keeps the partitions of the bucket from being cut. */
     KEEP_WHOLE,
+    /** An empty document, whose presence allows automatic cuts although clients rename. {@link #KEEP_WHOLE} overrides it. */
+    CUTS_ALLOWED,
     /** The name, the metadata and the link keys that the bucket has as a container. */
     SWIFT,
     /** The consumers of the change log, which the partitions must know too. */
@@ -35,6 +37,7 @@ public enum DocumentKind {
             case INVENTORY -> ValueMessages.DocumentKind.INVENTORY;
             case SWIFT -> ValueMessages.DocumentKind.SWIFT;
             case KEEP_WHOLE -> ValueMessages.DocumentKind.KEEP_WHOLE;
+            case CUTS_ALLOWED -> ValueMessages.DocumentKind.CUTS_ALLOWED;
             case SUBSCRIPTIONS -> ValueMessages.DocumentKind.SUBSCRIPTIONS;
         };
     }
@@ -53,6 +56,7 @@ public enum DocumentKind {
             case INVENTORY -> DocumentKind.INVENTORY;
             case SWIFT -> DocumentKind.SWIFT;
             case KEEP_WHOLE -> DocumentKind.KEEP_WHOLE;
+            case CUTS_ALLOWED -> DocumentKind.CUTS_ALLOWED;
             case SUBSCRIPTIONS -> DocumentKind.SUBSCRIPTIONS;
             case NO_DOCUMENT, UNRECOGNIZED -> throw new IllegalArgumentException("unknown kind of document");
         };

@@ -58,7 +58,7 @@ public sealed interface TransferCommand<R extends Reply> extends BucketGroupComm
     }
 
     /**
-     * Reserves the source version for the {@link FinishRename} of this rename, for 30 seconds. Meanwhile every other command that would remove or
+     * Claims the source version for the {@link FinishRename} of this rename, for 30 seconds. Meanwhile every other command that would remove or
      * claim it is refused with SPLITTING, so that its sender repeats it. SOURCE_CHANGED unless the version is current.
      */
     record ClaimSource(ObjectCommand.RenameObject rename) implements TransferCommand<Reply.Done> {
@@ -68,7 +68,18 @@ public sealed interface TransferCommand<R extends Reply> extends BucketGroupComm
         }
     }
 
-    /** Ends the claim of a rename whose first step was refused. */
+    /**
+     * Keeps other renames from the source version until the {@link FinishRename} of this one, for 30 seconds. They are refused with SPLITTING, so that
+     * their senders repeat them, unless they have the same token. SOURCE_CHANGED unless the version is current. It needs version 7 of the cluster.
+     */
+    record ReserveSource(ObjectCommand.RenameObject rename) implements TransferCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.setReserveSource(message(rename).getRenameObject());
+        }
+    }
+
+    /** Ends the claim and the reservation of a rename whose first step was refused. */
     record ReleaseSource(ObjectCommand.RenameObject rename) implements TransferCommand<Reply.Done> {
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {

@@ -9,8 +9,9 @@ import io.coffer.proto.metadata.SplitMessages;
  *
  * @param key the first key of the upper half; empty until the middle is found
  * @param countedUntil the keys before this one are counted
+ * @param automatic whether the group has chosen the key; false before cluster version 7
  */
-public record Cut(BucketId bucket, PartitionId partition, String key, String countedUntil) {
+public record Cut(BucketId bucket, PartitionId partition, String key, String countedUntil, boolean automatic) {
     public boolean isCounted() {
         return !key.isEmpty() && key.equals(countedUntil);
     }
@@ -21,10 +22,16 @@ public record Cut(BucketId bucket, PartitionId partition, String key, String cou
                 .setPartition(partition.value())
                 .setKey(key)
                 .setCountedUntil(countedUntil)
+                .setAutomatic(automatic)
                 .build();
     }
 
     public static Cut fromMessage(SplitMessages.Cut m) {
-        return new Cut(new BucketId(m.getBucket()), new PartitionId(m.getPartition()), m.getKey(), m.getCountedUntil());
+        return new Cut(
+                new BucketId(m.getBucket()),
+                new PartitionId(m.getPartition()),
+                m.getKey(),
+                m.getCountedUntil(),
+                m.getAutomatic());
     }
 }

@@ -5,6 +5,7 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.proto.metadata.ReplyMessages;
 import io.coffer.proto.metadata.SplitMessages;
@@ -16,15 +17,31 @@ import java.util.List;
  * @param lower the id of the partition before the cut. Both halves get new ids, so that no command for the whole can reach only one of them
  * @param upper the id of the partition from the cut on
  * @param key the first key of the upper partition; empty if whole partitions move
+ * @param needsConsent whether the cut may take place only if the bucket {@link Bucket#allowsCuts}. The parent sets this when it pauses
  */
 public record Fork(
-        GroupId parent, GroupId child, PartitionId lower, PartitionId upper, List<BucketId> buckets, String key)
+        GroupId parent,
+        GroupId child,
+        PartitionId lower,
+        PartitionId upper,
+        List<BucketId> buckets,
+        String key,
+        boolean needsConsent)
         implements Reply {
     /** The system group rewrites the rows of all these buckets in one command. */
     public static final int MAX_BUCKETS = 10_000;
 
     public Fork {
         buckets = List.copyOf(buckets);
+    }
+
+    public Fork(
+            GroupId parent, GroupId child, PartitionId lower, PartitionId upper, List<BucketId> buckets, String key) {
+        this(parent, child, lower, upper, buckets, key, false);
+    }
+
+    public Fork needingConsent() {
+        return new Fork(parent, child, lower, upper, buckets, key, true);
     }
 
     public Fork moving(List<BucketId> moved) {
@@ -53,6 +70,7 @@ public record Fork(
                 .setUpper(upper.value())
                 .addAllBuckets(Messages.map(buckets, BucketId::value))
                 .setKey(key)
+                .setNeedsConsent(needsConsent)
                 .build();
     }
 
@@ -68,6 +86,7 @@ public record Fork(
                 new PartitionId(m.getLower()),
                 new PartitionId(m.getUpper()),
                 Messages.map(m.getBucketsList(), BucketId::new),
-                m.getKey());
+                m.getKey(),
+                m.getNeedsConsent());
     }
 }

@@ -19,7 +19,13 @@ public record PartitionsPage(List<Load> partitions, long next) implements Reply 
      * @param bytes of their content
      * @param requestsPerSecond the average between the last two of these queries that were some seconds apart
      */
-    public record Load(BucketId bucket, Partition partition, long rows, long bytes, long requestsPerSecond) {}
+    public record Load(
+            BucketId bucket, Partition partition, long rows, long bytes, long requestsPerSecond, RenameUse renames) {
+        /** Whether an automatic cut needs the consent of the bucket's owner. */
+        public boolean needsConsent() {
+            return renames.needsConsent(partition);
+        }
+    }
 
     public PartitionsPage {
         partitions = List.copyOf(partitions);
@@ -34,7 +40,8 @@ public record PartitionsPage(List<Load> partitions, long next) implements Reply 
                 .setPartition(load.partition().toMessage())
                 .setRows(load.rows())
                 .setBytes(load.bytes())
-                .setRequestsPerSecond(load.requestsPerSecond()));
+                .setRequestsPerSecond(load.requestsPerSecond())
+                .setRenames(load.renames().toMessage()));
     }
 
     public static PartitionsPage fromMessage(SplitMessages.PartitionsPage m) {
@@ -46,7 +53,8 @@ public record PartitionsPage(List<Load> partitions, long next) implements Reply 
                                 Partition.fromMessage(one.getPartition()),
                                 one.getRows(),
                                 one.getBytes(),
-                                one.getRequestsPerSecond())),
+                                one.getRequestsPerSecond(),
+                                RenameUse.fromMessage(one.getRenames()))),
                 m.getNext());
     }
 }

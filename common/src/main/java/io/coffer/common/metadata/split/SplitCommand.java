@@ -11,7 +11,7 @@ public sealed interface SplitCommand extends BucketGroupCommand<SplitState> {
     /**
      * Orders a cut. The refusal is ENTITY_IN_USE while the group prepares another one.
      *
-     * @param key the first key of the upper half; empty for the middle
+     * @param key the first key of the upper half; empty for an automatic cut in the middle
      */
     record BeginCut(PartitionRef partition, String key) implements SplitCommand {
         @Override

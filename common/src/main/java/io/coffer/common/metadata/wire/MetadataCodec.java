@@ -241,6 +241,8 @@ public final class MetadataCodec {
                 new TransferCommand.FinishRename(ObjectCommand.RenameObject.fromMessage(m.getFinishRename()));
             case RECEIVE_COMPOSE -> TransferCommand.ReceiveCompose.fromMessage(m.getReceiveCompose());
             case RECEIVE_COPY -> TransferCommand.ReceiveCopy.fromMessage(m.getReceiveCopy());
+            case RESERVE_SOURCE ->
+                new TransferCommand.ReserveSource(ObjectCommand.RenameObject.fromMessage(m.getReserveSource()));
             case CLAIM_SOURCE ->
                 new TransferCommand.ClaimSource(ObjectCommand.RenameObject.fromMessage(m.getClaimSource()));
             case RELEASE_SOURCE ->

@@ -13,6 +13,7 @@ final class BucketCuts {
     private final AdminCommand admin;
     private final AdminClient client;
     private final String bucket;
+    private boolean hasWarned;
 
     BucketCuts(AdminCommand admin, AdminClient client, String bucket) {
         this.admin = admin;
@@ -32,6 +33,7 @@ final class BucketCuts {
                                 "rows",
                                 "bytes",
                                 "requestsPerSecond",
+                                "renames",
                                 "nextCut",
                                 "obstacle")));
     }
@@ -68,6 +70,11 @@ final class BucketCuts {
     private Optional<String> order(String key) throws AdminFailure {
         try {
             client.send("POST", Map.of("key", key), "buckets", bucket, "split");
+            if (!hasWarned && !admin.printsJson()) {
+                admin.print(
+                        "The cut is ordered. Renames and compositions across it will move their bytes and will not be atomic.");
+                hasWarned = true;
+            }
             return Optional.empty();
         } catch (AdminFailure e) {
             if (!e.code().equals("CutUnderWay")) {

@@ -45,6 +45,12 @@ final class ChangedBehaviour {
         if (clusterVersion == KnownVersions.DISK_FAULTS) {
             changes.ofLockedVersions(check.path("stoppingRules"));
         }
+        if (clusterVersion < KnownVersions.EVENT_HOLDS && changes.isCluster()) {
+            changes.add(
+                    "0.4.0",
+                    "an existing bucket that was never cut is not cut automatically, because its clients may rely on atomic renames."
+                            + " After the upgrade, run 'coffer admin bucket keep-whole NAME --off' for each one that may outgrow a metadata group");
+        }
         return changes.notes;
     }
 

@@ -74,7 +74,8 @@ final class ListingCommands {
 
         @Command(
                 name = "partitions",
-                description = "List the partitions of a bucket with their keys, groups, sizes and load.",
+                description =
+                        "List the partitions of a bucket with their keys, groups, sizes and load, and show whether it is cut automatically.",
                 mixinStandardHelpOptions = true)
         int partitions(@Parameters(paramLabel = "NAME") String bucket) throws AdminFailure {
             try (AdminClient client = admin.client()) {
@@ -86,7 +87,7 @@ final class ListingCommands {
         @Command(
                 name = "split",
                 description =
-                        "Cut a bucket at some keys, and wait until each part has its own metadata group. This cannot be undone.",
+                        "Cut a bucket at some keys, and wait until each part has its own metadata group. This cannot be undone, and renames and compositions across a cut are not atomic.",
                 mixinStandardHelpOptions = true)
         int split(
                 @Parameters(index = "0", paramLabel = "NAME") String bucket,
@@ -120,7 +121,11 @@ final class ListingCommands {
         @Command(name = "keep-whole", description = "Forbid further cuts of a bucket.", mixinStandardHelpOptions = true)
         int keepWhole(
                 @Parameters(paramLabel = "NAME") String bucket,
-                @Option(names = "--off", description = "Allow cuts again.") boolean off)
+                @Option(
+                                names = "--off",
+                                description =
+                                        "Allow cuts, and agree to automatic ones although they make renames and compositions non-atomic. The consent needs a finished upgrade.")
+                        boolean off)
                 throws AdminFailure {
             return tell(off ? "DELETE" : "PUT", "buckets", bucket, "keep-whole");
         }

@@ -64,6 +64,15 @@ final class SplitCommandsTest extends AdminCommandFixture {
     }
 
     @Test
+    void anOrderSaysThatRenamesLoseTheirAtomicity() {
+        givenPartition("", "", "");
+
+        run("bucket", "split", "data", "m/", "--wait", "0s");
+
+        assertThat(out.toString()).containsOnlyOnce("will not be atomic");
+    }
+
+    @Test
     void anyOtherRefusalEndsTheCommand() {
         givenPartition("", "", "");
         refuseOrders("OneProcess", "never splits");

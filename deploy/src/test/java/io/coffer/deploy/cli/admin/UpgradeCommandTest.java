@@ -29,6 +29,17 @@ final class UpgradeCommandTest extends AdminCommandFixture {
     }
 
     @Test
+    void theCheckTellsAClusterThatItsBucketsNeedConsentToBeCut() {
+        answers.put("GET /v1/upgrade", "{\"version\":6}");
+        answers.put("GET /v1/upgrade/check", "{\"ready\":true,\"obstacles\":[],\"stoppingRules\":[]}");
+        answers.put("GET /v1/status", "{\"nodes\":3}");
+
+        assertThat(run("upgrade", "check")).isZero();
+
+        assertThat(out.toString()).contains("changed in 0.4.0: ", "keep-whole NAME --off");
+    }
+
+    @Test
     void theCheckNamesEveryTenantWhoseGuardsMustBeSetAgain() {
         answers.put("GET /v1/upgrade", "{\"version\":5}");
         answers.put("GET /v1/upgrade/check", "{\"ready\":true,\"obstacles\":[]}");

@@ -32,6 +32,7 @@ public enum AlarmKind {
     DISK_NEARLY_FULL(Severity.WARNING),
     STORE_FULL_SOON(Severity.WARNING),
     QUOTA_NEARLY_FULL(Severity.WARNING),
+    BUCKET_OUTGROWS_GROUP(Severity.WARNING),
     BACKUP_OVERDUE(Severity.WARNING),
     BACKUP_FAILED(Severity.WARNING),
     ORPHANS_HELD(Severity.WARNING),

@@ -27,6 +27,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.store.metadata.GroupRotation;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.OutgrownBucket;
 import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.placement.UsableSpace;
 import io.coffer.gateway.store.tier.TierLocks;
@@ -206,7 +207,8 @@ public final class ClusterHealth implements Measured {
                         parts.history().growthPerDay(),
                         now),
                 parts.quotasAtSoftLevel().get(),
-                parts.tiers().losses());
+                parts.tiers().losses(),
+                OutgrownBucket.find(metadata));
         List<Alarm> alarms = findings.alarms();
         latest = alarms;
         return new Checked(alarms, Optional.of(findings));

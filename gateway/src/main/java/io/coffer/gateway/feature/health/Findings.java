@@ -12,6 +12,7 @@ import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.repair.RepairOutlook;
 import io.coffer.gateway.feature.durability.Tolerance;
+import io.coffer.gateway.store.metadata.OutgrownBucket;
 import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.tier.TierLocks;
 import io.coffer.gateway.store.tier.TierState;
@@ -48,7 +49,8 @@ public record Findings(
         List<KnownCertificate> certificates,
         Capacity capacity,
         List<QuotaUse> quotasAtSoftLevel,
-        Map<String, TierState.Losses> tierLosses) {
+        Map<String, TierState.Losses> tierLosses,
+        List<OutgrownBucket> outgrownBuckets) {
     /** The most urgent come first. */
     public List<Alarm> alarms() {
         return Stream.of(

@@ -6,9 +6,12 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.JobReport;
 import io.coffer.common.job.JobStatus;
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.quota.Quota;
 import io.coffer.common.metadata.quota.QuotaLimits;
+import io.coffer.common.metadata.split.OutgrownGroups;
+import io.coffer.gateway.store.metadata.OutgrownBucket;
 import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.tier.TierLocks;
 import io.coffer.gateway.store.tier.TierState;
@@ -16,7 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The alarms about backups, orphans, tiers, events, quotas, certificates, jobs and upgrades. */
+/** The alarms about backups, orphans, tiers, events, quotas, splits, certificates, jobs and upgrades. */
 final class UpkeepAlarms {
     private final Findings found;
     private final List<Alarm> alarms = new ArrayList<>();
@@ -33,6 +36,7 @@ final class UpkeepAlarms {
         found.tierLosses().forEach(rules::tier);
         rules.events();
         found.quotasAtSoftLevel().forEach(rules::quota);
+        found.outgrownBuckets().forEach(rules::outgrown);
         found.certificates().forEach(rules::certificate);
         found.jobs().forEach(rules::jobs);
         rules.upgrade();
@@ -107,6 +111,20 @@ final class UpkeepAlarms {
                     "The use has reached " + quota.limits().softPercent() + " % of its quota.",
                     "Raise the quota, or ask its users to delete data."));
         }
+    }
+
+    private void outgrown(OutgrownBucket outgrown) {
+        Bucket bucket = outgrown.bucket();
+        OutgrownGroups.Entry entry = outgrown.entry();
+        String name = bucket.qualifiedName();
+        alarms.add(AlarmKind.BUCKET_OUTGROWS_GROUP.of(
+                "bucket " + name + " in metadata group " + entry.group().value(),
+                "The bucket is too %s for one group, but it is not cut because %s."
+                        .formatted(
+                                entry.limit() == OutgrownGroups.Limit.SIZE ? "large" : "busy",
+                                bucket.isKeptWhole() ? "it is kept whole" : "its clients may rely on atomic renames"),
+                "If its owner can do without atomic renames, run 'coffer admin bucket keep-whole " + name
+                        + " --off'. Otherwise move a part of its objects to another bucket."));
     }
 
     private void certificate(KnownCertificate certificate) {

@@ -1,12 +1,15 @@
 package io.coffer.gateway.store.object;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.ComposeSource;
 import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.Provenance;
@@ -23,6 +26,7 @@ import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe; blocks.
  *
  * <p>A rename commits the new key before it deletes the old one, and deletes only the version that it has moved. So a failure at any point leaves the
- * object under at least one key.
+ * object under at least one key. The source is reserved for both steps, so that only one of several renames gets it.
  */
 public final class Transfers {
     /** How often the work starts while its sources are being replaced. */
@@ -55,10 +59,7 @@ public final class Transfers {
             VersionId moved = reply.source();
             if (moved != null) {
                 new RenameHold<>(metadata).awaitEnd(RenameHold.ABANDONED);
-                metadata.submit(
-                        rename.bucket(),
-                        rename.source(),
-                        partition -> new TransferCommand.FinishRename(rename.command(partition, moved)));
+                atSource(rename, moved, TransferCommand.FinishRename::new);
             }
             return reply.put();
         } catch (RefusedException e) {
@@ -75,7 +76,7 @@ public final class Transfers {
         lookup.fetch(bucket, rename.source(), VersionSelector.LATEST);
         ObjectVersion found = lookup.find(bucket, rename.source(), VersionSelector.LATEST);
         try {
-            return unchargedRenames.resume(rename, found, submit(rename, found, null));
+            return unchargedRenames.resume(rename, found, submit(rename, found, null, false));
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.NO_SUCH_PART) {
                 throw e;
@@ -102,17 +103,50 @@ public final class Transfers {
             if (now == null || !now.version().equals(source.version())) {
                 throw new RefusedException(Refusal.SOURCE_CHANGED);
             }
-            return uncharged ? unchargedRenames.receive(rename, now, payload) : submit(rename, now, payload);
+            return commit(rename, now, payload, uncharged);
         });
     }
 
-    private RenamedReply submit(Rename rename, @Nullable ObjectVersion source, @Nullable Payload payload)
+    /** Commits the first step. SOURCE_CHANGED if the source is not current any more, which is also the outcome if another rename wins. */
+    private RenamedReply commit(Rename rename, ObjectVersion source, Payload payload, boolean uncharged)
+            throws RefusedException, RequestException {
+        boolean reserves = metadata.hasReached(KnownVersions.EVENT_HOLDS);
+        if (reserves) {
+            atSource(rename, source.version(), TransferCommand.ReserveSource::new);
+        }
+        RenamedReply reply;
+        try {
+            if (uncharged) {
+                atSource(rename, source.version(), TransferCommand.ClaimSource::new);
+            }
+            reply = submit(rename, source, payload, uncharged);
+        } catch (RefusedException e) {
+            if (reserves || uncharged) {
+                atSource(rename, source.version(), TransferCommand.ReleaseSource::new);
+            }
+            throw e;
+        }
+        if (uncharged) {
+            unchargedRenames.beginEpochs(rename.bucket());
+        }
+        return reply;
+    }
+
+    private void atSource(
+            Rename rename, VersionId version, Function<ObjectCommand.RenameObject, TransferCommand<Reply.Done>> command)
+            throws RefusedException, RequestException {
+        metadata.submit(
+                rename.bucket(), rename.source(), partition -> command.apply(rename.command(partition, version)));
+    }
+
+    private RenamedReply submit(
+            Rename rename, @Nullable ObjectVersion source, @Nullable Payload payload, boolean uncharged)
             throws RefusedException, RequestException {
         return metadata.submit(
                 rename.bucket(),
                 rename.key(),
                 partition -> new TransferCommand.ReceiveRename(
-                        rename.command(partition, rename.version()), source, payload, false));
+                        rename.command(partition, rename.version()), source, payload, uncharged));
     }
 
     /** Does a composition for which {@link ObjectService#compose} has no result. */

@@ -5,7 +5,6 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectVersion;
-import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.RenamedReply;
 import io.coffer.common.metadata.object.TransferCommand;
 import io.coffer.common.metadata.quota.Quantity;
@@ -18,7 +17,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commits the first step of a rename between partitions for which a quota has no room, although the second step frees as much. The source is claimed
+ * Lets a rename between partitions take its first step when a quota has no room, because the second step frees as much. The source is claimed
  * before, so that its room serves no other write. A new epoch follows, because a recall may have seen the new key's group before the first step and
  * may see the old key's after the second. Thread-safe; blocks.
  */
@@ -51,32 +50,6 @@ record UnchargedRenames(MetadataService metadata) {
         return work.run(true);
     }
 
-    /** Commits the first step. SOURCE_CHANGED if the source is not current any more. */
-    RenamedReply receive(Rename rename, ObjectVersion source, Payload payload)
-            throws RefusedException, RequestException {
-        Bucket bucket = rename.bucket();
-        metadata.submit(
-                bucket,
-                rename.source(),
-                partition -> new TransferCommand.ClaimSource(rename.command(partition, source.version())));
-        RenamedReply reply;
-        try {
-            reply = metadata.submit(
-                    bucket,
-                    rename.key(),
-                    partition -> new TransferCommand.ReceiveRename(
-                            rename.command(partition, rename.version()), source, payload, true));
-        } catch (RefusedException e) {
-            metadata.submit(
-                    bucket,
-                    rename.source(),
-                    partition -> new TransferCommand.ReleaseSource(rename.command(partition, source.version())));
-            throw e;
-        }
-        beginEpochs(bucket);
-        return reply;
-    }
-
     /** Prepares the second step of a rename whose first step an earlier request has committed. */
     RenamedReply resume(Rename rename, @Nullable ObjectVersion source, RenamedReply earlier) throws RequestException {
         VersionId moved = earlier.source();
@@ -90,7 +63,7 @@ record UnchargedRenames(MetadataService metadata) {
     }
 
     /** The first step is committed, so this throws no refusal, which would make the caller free the bytes. */
-    private void beginEpochs(Bucket bucket) throws RequestException {
+    void beginEpochs(Bucket bucket) throws RequestException {
         try {
             metadata.submit(new QuotaCommand.BeginEpochs(bucket.id()));
         } catch (RefusedException e) {

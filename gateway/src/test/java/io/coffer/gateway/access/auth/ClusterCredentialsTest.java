@@ -33,6 +33,8 @@ import java.util.Random;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ClusterCredentialsTest {
     private final SecretSealer sealer = sealer();
@@ -142,6 +144,30 @@ final class ClusterCredentialsTest {
         now += ClusterCredentials.MAX_AGE_MILLIS;
         assertThat(credentials.find("A").orElseThrow().enabled()).isFalse();
         assertThat(ClusterCredentials.MAX_AGE_MILLIS).isLessThan(2000);
+    }
+
+    /** The watch keeps a key in the cache for longer than a lookup does. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aChangeOfAWatchedKeyAppliesWithinTwoSecondsEvenIfTheWatchStops(boolean watchGoesOn) throws Exception {
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.OWN.newest()));
+        for (boolean enabled : new boolean[] {false, true}) {
+            useFor(4000, true);
+            group.tell(new AccountCommand.SetAccessKeyEnabled("A", enabled));
+            useFor(2000, watchGoesOn);
+            assertThat(credentials.find("A").orElseThrow().enabled()).isEqualTo(enabled);
+        }
+    }
+
+    private void useFor(long millis, boolean watched) throws Exception {
+        long step = ClusterCredentials.WATCH_EVERY.toMillis();
+        for (long passed = step; passed <= millis; passed += step) {
+            now += step;
+            if (watched) {
+                credentials.follow();
+            }
+            credentials.find("A");
+        }
     }
 
     @Test

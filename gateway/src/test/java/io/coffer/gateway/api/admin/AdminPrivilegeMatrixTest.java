@@ -339,10 +339,10 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FO        POST nodes/n/lost
             FO        DELETE nodes/n
             FOR       GET metaservers
-            FOR       GET buckets/lab-data/partitions
+            FORTAL    GET buckets/lab-data/partitions
             FO        POST buckets/lab-data/split {'key':'m'}
-            FO        PUT buckets/lab-data/keep-whole
-            FO        DELETE buckets/lab-data/keep-whole
+            FOTAL     PUT buckets/lab-data/keep-whole
+            FOTAL     DELETE buckets/lab-data/keep-whole
             FO        POST metaservers/n
             FO        DELETE metaservers/n
             FOR       GET tokens

@@ -10,15 +10,24 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectCondition;
 import io.coffer.common.metadata.split.Fork;
+import io.coffer.common.metadata.split.OutgrownGroups;
 import io.coffer.common.metadata.split.PartitionsPage;
+import io.coffer.common.metadata.split.RenameUse;
 import io.coffer.common.metadata.split.SplitCommand;
 import io.coffer.common.metadata.split.SplitQuery;
 import io.coffer.common.metadata.split.SplitState;
 import io.coffer.common.metadata.standin.ListStandIns;
 import io.coffer.common.metadata.standin.StandInsReply;
 import io.coffer.gateway.api.s3.FakeExchange;
+import io.coffer.gateway.feature.health.Alarm;
+import io.coffer.gateway.feature.health.AlarmKind;
+import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.metaserver.memory.Interceptor;
 import java.util.List;
 import java.util.UUID;
@@ -156,7 +165,7 @@ final class SplitRoutesTest extends TenantsFixture {
         makeUpgradedCluster();
         Partition partition = group.bucket("data").partitions().getFirst();
         Interceptor pages = (call, _) -> CompletableFuture.completedFuture(new PartitionsPage(
-                List.of(new PartitionsPage.Load(new BucketId(1), partition, 0, 0, 7)),
+                List.of(new PartitionsPage.Load(new BucketId(1), partition, 0, 0, 7, RenameUse.NONE)),
                 ((SplitQuery.ListPartitions) call.message()).start() == 0 ? 9 : 0));
         group.intercept(pages.when(call -> call.message() instanceof SplitQuery.ListPartitions));
 
@@ -200,6 +209,95 @@ final class SplitRoutesTest extends TenantsFixture {
 
         done(send("DELETE buckets/data/keep-whole"));
         done(split("m"));
+    }
+
+    private String automaticCuts(String bucket) {
+        return call("GET buckets/" + bucket + "/partitions")
+                .get("automaticCuts")
+                .asString();
+    }
+
+    private void finishUpgrade() {
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.EVENT_HOLDS));
+        group.tell(FIRST, new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+    }
+
+    @Test
+    void theOwnerSeesThatRenamesPreventCutsAndAgreesToThem() {
+        makeUpgradedCluster();
+        finishUpgrade();
+        Bucket bucket = group.given().bucket("new", idOf("lab"));
+        group.given().object(bucket, "a", 1);
+        use(key("'account':'lab'"));
+        assertThat(automaticCuts("new")).isEqualTo("UNTIL_RENAME");
+
+        group.tell(
+                FIRST,
+                new ObjectCommand.RenameObject(
+                        MetadataService.ref(bucket, bucket.partitions().getFirst()),
+                        "a",
+                        null,
+                        ObjectCondition.NONE,
+                        "b",
+                        ObjectCondition.NONE,
+                        Versioning.UNVERSIONED,
+                        bucket.owner(),
+                        null));
+        assertThat(automaticCuts("new")).isEqualTo("OFF_RENAMES");
+        assertThat(rows(call("GET buckets/new/partitions").get("partitions"), "renames"))
+                .containsExactly("SEEN");
+
+        call("DELETE buckets/new/keep-whole");
+        assertThat(automaticCuts("new")).isEqualTo("AGREED");
+        call("PUT buckets/new/keep-whole");
+        assertThat(automaticCuts("new")).isEqualTo("OFF_KEPT_WHOLE");
+        call("DELETE buckets/new/keep-whole");
+        assertThat(automaticCuts("new")).isEqualTo("AGREED");
+    }
+
+    @Test
+    void theConsentForAnOldBucketNeedsTheFinishedUpgradeButAnOrderDoesNot() {
+        assertThat(automaticCuts("data")).isEqualTo("OFF_SINGLE_NODE");
+        makeUpgradedCluster();
+        call("DELETE buckets/data/keep-whole");
+        assertThat(automaticCuts("data")).isEqualTo("OFF_OLD_BUCKET");
+        done(split("m"));
+
+        finishUpgrade();
+        group.intercept(Interceptor.unavailable().when(call -> call.group().equals(FIRST)));
+        assertThat(automaticCuts("data")).isEqualTo("UNKNOWN");
+        call("DELETE buckets/data/keep-whole");
+        assertThat(automaticCuts("data")).isEqualTo("AGREED");
+    }
+
+    @Test
+    void anOutgrownBucketRaisesAnAlarmUntilItMayBeCut() throws Exception {
+        makeUpgradedCluster();
+        finishUpgrade();
+        OutgrownGroups.in(metadata)
+                .update(_ -> new OutgrownGroups(List.of(
+                        new OutgrownGroups.Entry(FIRST, group.bucket("data").id(), OutgrownGroups.Limit.SIZE),
+                        new OutgrownGroups.Entry(new GroupId(2), new BucketId(999), OutgrownGroups.Limit.LOAD))));
+
+        assertThat(outgrown()).singleElement().satisfies(alarm -> {
+            assertThat(alarm.subject()).isEqualTo("bucket data in metadata group 1");
+            assertThat(alarm.problem()).contains("too large", "renames");
+            assertThat(alarm.remedy()).contains("keep-whole data --off");
+        });
+        call("PUT buckets/data/keep-whole");
+        assertThat(outgrown())
+                .singleElement()
+                .extracting(Alarm::problem)
+                .asString()
+                .contains("kept whole");
+        call("DELETE buckets/data/keep-whole");
+        assertThat(outgrown()).isEmpty();
+    }
+
+    private List<Alarm> outgrown() throws Exception {
+        return health.check().alarms().stream()
+                .filter(alarm -> alarm.kind() == AlarmKind.BUCKET_OUTGROWS_GROUP)
+                .toList();
     }
 
     @Test

@@ -119,7 +119,7 @@ final class BucketWatchTest {
         begin(KnownVersions.DISK_FAULTS);
         buckets.watch.follow();
         change("bucket-1");
-        now.addAndGet(BucketCache.MAX_AGE_MILLIS);
+        now.addAndGet(1000);
         assertCurrent("bucket-1");
     }
 

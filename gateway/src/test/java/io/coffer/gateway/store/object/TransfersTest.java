@@ -2,9 +2,11 @@ package io.coffer.gateway.store.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.Versioning;
@@ -21,6 +23,7 @@ import io.coffer.common.metadata.object.TransferCommand;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.split.RenameHold;
+import io.coffer.common.metadata.split.RenameUse;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.suite.Suite;
 import io.coffer.gateway.core.error.RequestError;
@@ -34,15 +37,18 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Renames and compositions between the partitions of a bucket that is cut at "m". */
@@ -167,6 +173,69 @@ final class TransfersTest extends SplitFixture {
         rename(withToken(TOKEN));
         assertThat(source(bucket, "a").version().size()).isEqualTo(7);
         assertThat(source(bucket, "z").version().size()).isEqualTo(5000);
+    }
+
+    /** The rival starts just before a step of the first rename, which continues once the rival has ended or was held back. */
+    @ParameterizedTest
+    @CsvSource({"false, y", "false, z", "false, b", "true, y", "true, z", "true, b"})
+    void onlyOneOfTwoRenamesWins(boolean betweenTheSteps, String rivalsKey) throws Exception {
+        write(bucket, "a", 5000, plain);
+        CountDownLatch heldBackOrEnded = new CountDownLatch(1);
+        FutureTask<Object> rival = new FutureTask<>(() -> {
+            try {
+                return outcome(() -> rename(renaming(bucket, "a", rivalsKey)));
+            } finally {
+                heldBackOrEnded.countDown();
+            }
+        });
+        Interceptor starting = Interceptor.before(_ -> {
+            Thread.ofPlatform().start(rival);
+            await().pollDelay(Duration.ZERO).until(() -> heldBackOrEnded.getCount() == 0);
+        });
+        Interceptor watching = (_, proceed) -> proceed.get().whenComplete((_, failure) -> {
+            if (String.valueOf(failure).contains(Refusal.SPLITTING.name())) {
+                heldBackOrEnded.countDown();
+            }
+        });
+        group.intercept(starting.times(1)
+                .when(call -> betweenTheSteps
+                        ? call.message() instanceof TransferCommand.FinishRename
+                        : call.message() instanceof TransferCommand.ReceiveRename c && c.payload() != null)
+                .andThen(watching));
+
+        rename(renaming(bucket, "a", "z"));
+
+        assertThat(rival.get()).isEqualTo(RequestError.NO_SUCH_KEY);
+        assertThat(listed()).containsExactly("z");
+    }
+
+    @Test
+    void aRenameThatIsRefusedOrGivenUpLeavesItsSourceToOthers() throws Exception {
+        write(bucket, "a", 5000, plain);
+        ObjectCondition missing = new ObjectCondition(List.of(), List.of("*"), -1, -1);
+        before(TransferCommand.ReserveSource.class::isInstance, () -> write(bucket, "z", 1, plain));
+        assertThat(outcome(() -> rename(new Rename(bucket, "a", null, ObjectCondition.NONE, "z", missing, null))))
+                .isEqualTo(RequestError.PRECONDITION_FAILED);
+        rename(renaming(bucket, "a", "b"));
+
+        group.intercept(Interceptor.failing(new IOException("crash"))
+                .when(call -> call.message() instanceof TransferCommand.ReceiveRename c && c.payload() != null));
+        assertThatThrownBy(() -> rename(renaming(bucket, "b", "y"))).hasRootCauseMessage("crash");
+        ahead = Duration.ofSeconds(31);
+        rename(renaming(bucket, "b", "c"));
+
+        assertThat(listed()).containsExactly("c", "z");
+    }
+
+    @Test
+    void aRenameBetweenPartitionsIsRecordedInBoth() throws Exception {
+        write(bucket, "a", 1, plain);
+        rename(renaming(bucket, "a", "z"));
+
+        assertThat(group.bucket(bucket.name()).partitions())
+                .extracting(
+                        partition -> group.partition(partition).orElseThrow().renames())
+                .containsExactly(RenameUse.SEEN, RenameUse.SEEN);
     }
 
     @Test

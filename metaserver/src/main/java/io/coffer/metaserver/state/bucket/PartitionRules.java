@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.bucket;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -13,9 +14,11 @@ import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.PartitionSettings;
 import io.coffer.common.metadata.change.ChangeCommand;
 import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.common.metadata.split.RenameUse;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.change.BucketLog;
 import io.coffer.metaserver.state.change.ChangeRules;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.ReleaseTask;
 import io.coffer.metaserver.state.quota.AllowanceRules;
@@ -46,7 +49,12 @@ public final class PartitionRules {
             if (!c.partition().group().equals(self)) {
                 throw new RefusedException(Refusal.INVALID_ARGUMENT, "the partition is planned for another group");
             }
-            tx.put(BucketRows.PARTITIONS, row, new StoredPartition(c.bucket(), c.partition(), false, 0, c.settings()));
+            RenameUse renames =
+                    ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS) ? RenameUse.NONE : RenameUse.UNKNOWN;
+            tx.put(
+                    BucketRows.PARTITIONS,
+                    row,
+                    new StoredPartition(c.bucket(), c.partition(), false, 0, c.settings()).withRenames(renames));
         } else if (stored.gone()) {
             throw new RefusedException(Refusal.WRONG_PARTITION);
         } else if (stored.closed()) {

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.bucket;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.KeyOrder;
 import io.coffer.common.metadata.Refusal;
@@ -7,8 +8,10 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Origin;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.split.RenameUse;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.quota.AllowanceRules;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
@@ -56,6 +59,16 @@ public final class PartitionScope {
         StoredPartition logged = partition.withLogged(true);
         tx.put(BucketRows.PARTITIONS, Keys.partition(partition.partition().id()), logged);
         return new PartitionScope(tx, stamp, logged, origin);
+    }
+
+    /** Records that a client relies on an operation that is atomic only within a partition. Automatic cuts then need the owner's consent. */
+    public void noteRename() {
+        if (partition.renames() != RenameUse.SEEN && ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS)) {
+            tx.put(
+                    BucketRows.PARTITIONS,
+                    Keys.partition(partition.partition().id()),
+                    partition.withRenames(RenameUse.SEEN));
+        }
     }
 
     public void checkKey(String key) throws RefusedException {

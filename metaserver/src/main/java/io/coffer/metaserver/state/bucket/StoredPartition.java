@@ -3,6 +3,7 @@ package io.coffer.metaserver.state.bucket;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.common.metadata.split.RenameUse;
 import io.coffer.proto.metadata.RowMessages;
 
 /**
@@ -14,6 +15,7 @@ import io.coffer.proto.metadata.RowMessages;
  * @param logged whether it has ever had subscriptions or replicas, without which a write need not look for a change log or a newer version
  * @param gone whether it was cut or belongs to another group. It then counts as closed, and refuses every call with WRONG_PARTITION
  * @param deletionFence the highest with which it was closed or reopened
+ * @param renames whether its clients have renamed or composed objects. Both halves of a cut inherit this
  */
 public record StoredPartition(
         BucketId bucket,
@@ -24,10 +26,11 @@ public record StoredPartition(
         long endedPurge,
         boolean logged,
         boolean gone,
-        long deletionFence) {
+        long deletionFence,
+        RenameUse renames) {
     public StoredPartition(
             BucketId bucket, Partition partition, boolean closed, long uploadsAfter, PartitionSettings settings) {
-        this(bucket, partition, closed, uploadsAfter, settings, 0, false, false, 0);
+        this(bucket, partition, closed, uploadsAfter, settings, 0, false, false, 0, RenameUse.UNKNOWN);
     }
 
     public boolean contains(String key) {
@@ -36,7 +39,7 @@ public record StoredPartition(
 
     public StoredPartition closedAt(long sequence) {
         return new StoredPartition(
-                bucket, partition, true, sequence, settings, endedPurge, logged, gone, deletionFence);
+                bucket, partition, true, sequence, settings, endedPurge, logged, gone, deletionFence, renames);
     }
 
     public StoredPartition reopened(long purge) {
@@ -49,7 +52,8 @@ public record StoredPartition(
                 Math.max(endedPurge, purge),
                 logged,
                 gone,
-                deletionFence);
+                deletionFence,
+                renames);
     }
 
     StoredPartition fenced(long fence) {
@@ -62,27 +66,34 @@ public record StoredPartition(
                 endedPurge,
                 logged,
                 gone,
-                Math.max(deletionFence, fence));
+                Math.max(deletionFence, fence),
+                renames);
     }
 
     public StoredPartition withSettings(PartitionSettings newSettings) {
         return new StoredPartition(
-                bucket, partition, closed, uploadsAfter, newSettings, endedPurge, logged, gone, deletionFence);
+                bucket, partition, closed, uploadsAfter, newSettings, endedPurge, logged, gone, deletionFence, renames);
     }
 
     public StoredPartition withLogged(boolean now) {
         return new StoredPartition(
-                bucket, partition, closed, uploadsAfter, settings, endedPurge, now, gone, deletionFence);
+                bucket, partition, closed, uploadsAfter, settings, endedPurge, now, gone, deletionFence, renames);
+    }
+
+    public StoredPartition withRenames(RenameUse use) {
+        return new StoredPartition(
+                bucket, partition, closed, uploadsAfter, settings, endedPurge, logged, gone, deletionFence, use);
     }
 
     /** The partition that continues this one, or a part of it, after a fork. */
     public StoredPartition continuedAs(Partition successor) {
         return new StoredPartition(
-                bucket, successor, closed, uploadsAfter, settings, endedPurge, logged, gone, deletionFence);
+                bucket, successor, closed, uploadsAfter, settings, endedPurge, logged, gone, deletionFence, renames);
     }
 
     public StoredPartition asGone() {
-        return new StoredPartition(bucket, partition, true, uploadsAfter, PartitionSettings.UNTOLD, 0, false, true, 0);
+        return new StoredPartition(
+                bucket, partition, true, uploadsAfter, PartitionSettings.UNTOLD, 0, false, true, 0, RenameUse.UNKNOWN);
     }
 
     RowMessages.PartitionRow toRow() {
@@ -94,7 +105,8 @@ public record StoredPartition(
                 .setEndedPurge(endedPurge)
                 .setLogged(logged)
                 .setGone(gone)
-                .setDeletionFence(deletionFence);
+                .setDeletionFence(deletionFence)
+                .setRenames(renames.toMessage());
         if (!settings.equals(PartitionSettings.UNTOLD)) {
             row.setSettings(settings.toMessage());
         }
@@ -111,6 +123,7 @@ public record StoredPartition(
                 row.getEndedPurge(),
                 row.getLogged(),
                 row.getGone(),
-                row.getDeletionFence());
+                row.getDeletionFence(),
+                RenameUse.fromMessage(row.getRenames()));
     }
 }

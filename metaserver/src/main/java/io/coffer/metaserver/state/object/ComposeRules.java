@@ -49,6 +49,9 @@ final class ComposeRules {
     /** Makes the version of the new key. */
     static Reply add(PartitionScope scope, ComposeObject c, Sum sum, ContentRules.Maker content)
             throws RefusedException {
+        if (c.sources().stream().anyMatch(source -> !source.key().equals(c.key()))) {
+            scope.noteRename();
+        }
         KeyVersions versions = new KeyVersions(scope, c.key());
         StoredVersion version = new StoredVersion(
                 versions.nextSequence(),

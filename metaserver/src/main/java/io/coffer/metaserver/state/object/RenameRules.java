@@ -37,6 +37,7 @@ final class RenameRules {
             return done.reply();
         }
         StoredVersion source = require(scope, c, new KeyVersions(scope, c.source()).current());
+        SourceClaims.requireUnreserved(scope, c.source());
         PutReply reply = add(scope, c, source, () -> ContentRules.share(scope, source.sharedContent()));
         Revisits.noteMove(scope, c.source(), c.key());
         deleteSource(scope, c);
@@ -89,6 +90,7 @@ final class RenameRules {
     /** Makes the version of the new key. */
     static PutReply add(PartitionScope scope, RenameObject c, StoredVersion source, ContentRules.Maker content)
             throws RefusedException {
+        scope.noteRename();
         KeyVersions targets = new KeyVersions(scope, c.key());
         StoredVersion version = new StoredVersion(
                 targets.nextSequence(),
@@ -106,6 +108,7 @@ final class RenameRules {
     }
 
     static void deleteSource(PartitionScope scope, RenameObject c) throws RefusedException {
+        scope.noteRename();
         DeleteRules.deleteCurrent(
                 scope, new KeyVersions(scope, c.source()), scope.versioning(c.versioning()), c.owner(), false);
     }

@@ -19,8 +19,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Keeps the sources of uncharged renames between partitions for their second steps. Otherwise a second rename or a replacement could use the room of
- * a source too. Claims last for a few commits, so one row has all of a group.
+ * Keeps the sources of renames between partitions for their second steps. A reservation keeps other renames away, so that only one of them wins. A claim
+ * keeps every command away, so that no other write uses the room of an uncharged rename's source. Both last for a few commits, so a group has one row
+ * for each kind, and only that of the claims is read by every command.
  */
 public final class SourceClaims {
     /** After this time the gateway counts as failed. */
@@ -34,12 +35,22 @@ public final class SourceClaims {
                     .build(),
             row -> Messages.map(row.getClaimsList(), Claim::fromMessage));
 
-    private static final byte[] ROW = Keys.utf8("source_claims");
+    private static final byte[] CLAIMS = Keys.utf8("source_claims");
+    private static final byte[] RESERVATIONS = Keys.utf8("source_reservations");
 
     private SourceClaims() {}
 
-    /** @param key the new key of the rename */
-    public record Claim(BucketId bucket, String source, long version, String key, long untilMillis) {
+    /**
+     * A claim or a reservation.
+     *
+     * @param key the new key of the rename
+     * @param token identifies the client's request in a reservation; 0 for none
+     */
+    public record Claim(BucketId bucket, String source, long version, String key, long untilMillis, long token) {
+        private boolean isOf(ObjectCommand.RenameObject rename) {
+            return hasSourceOf(rename) && key.equals(rename.key());
+        }
+
         private boolean hasSourceOf(ObjectCommand.RenameObject rename) {
             return bucket.equals(rename.partition().bucket())
                     && source.equals(rename.source())
@@ -58,48 +69,80 @@ public final class SourceClaims {
                     .setVersion(version)
                     .setKey(key)
                     .setUntilMillis(untilMillis)
+                    .setToken(token)
                     .build();
         }
 
         private static Claim fromMessage(SplitMessages.SourceClaim m) {
             return new Claim(
-                    new BucketId(m.getBucket()), m.getSource(), m.getVersion(), m.getKey(), m.getUntilMillis());
+                    new BucketId(m.getBucket()),
+                    m.getSource(),
+                    m.getVersion(),
+                    m.getKey(),
+                    m.getUntilMillis(),
+                    m.getToken());
         }
     }
 
     static Reply claim(Transaction tx, Stamp stamp, ObjectCommand.RenameObject c) throws RefusedException {
+        return add(tx, stamp, CLAIMS, c, 0);
+    }
+
+    static Reply reserve(Transaction tx, Stamp stamp, ObjectCommand.RenameObject c) throws RefusedException {
+        return add(tx, stamp, RESERVATIONS, c, c.token() == null ? 0 : c.token().high());
+    }
+
+    private static Reply add(Transaction tx, Stamp stamp, byte[] row, ObjectCommand.RenameObject c, long token)
+            throws RefusedException {
         PartitionScope scope = PartitionScope.enter(tx, stamp, c.partition(), c.source());
-        Claim claim =
-                new Claim(scope.bucket(), c.source(), versionOf(c), c.key(), stamp.nowMillis() + LIFETIME.toMillis());
+        Claim claim = new Claim(
+                scope.bucket(), c.source(), versionOf(c), c.key(), stamp.nowMillis() + LIFETIME.toMillis(), token);
         if (!claim.hasItsSource(tx)) {
             throw new RefusedException(Refusal.SOURCE_CHANGED);
         }
 
-        List<Claim> claims = new ArrayList<>(inForce(tx, stamp));
+        List<Claim> claims = new ArrayList<>(inForce(tx, stamp, row));
+        // A client that repeats its request after the failure of a gateway does not wait for itself.
+        claims.removeIf(other -> token != 0 && other.token() == token && other.isOf(c));
         if (claims.stream().anyMatch(other -> other.hasSourceOf(c))) {
             throw new RefusedException(Refusal.SPLITTING);
         }
         claims.add(claim);
-        tx.put(TABLE, ROW, claims);
+        tx.put(TABLE, row, claims);
         return Reply.DONE;
+    }
+
+    /** Refuses a rename within the partition with SPLITTING while another rename has reserved its source. */
+    static void requireUnreserved(PartitionScope scope, String source) throws RefusedException {
+        if (inForce(scope.tx(), scope.stamp(), RESERVATIONS).stream()
+                .anyMatch(other ->
+                        other.bucket().equals(scope.bucket()) && other.source().equals(source))) {
+            throw new RefusedException(Refusal.SPLITTING);
+        }
     }
 
     static Reply release(PartitionScope scope, ObjectCommand.RenameObject c) {
         Transaction tx = scope.tx();
-        List<Claim> left = inForce(tx, scope.stamp()).stream()
-                .filter(claim -> !(claim.hasSourceOf(c) && claim.key().equals(c.key())))
-                .toList();
-        if (!left.isEmpty()) {
-            tx.put(TABLE, ROW, left);
-        } else if (tx.get(TABLE, ROW) != null) {
-            tx.delete(TABLE, ROW);
+        for (byte[] row : List.of(CLAIMS, RESERVATIONS)) {
+            List<Claim> left = inForce(tx, scope.stamp(), row).stream()
+                    .filter(claim -> !claim.isOf(c))
+                    .toList();
+            if (!left.isEmpty()) {
+                tx.put(TABLE, row, left);
+            } else if (tx.get(TABLE, row) != null) {
+                tx.delete(TABLE, row);
+            }
         }
         return Reply.DONE;
     }
 
     /** The claims that have not expired, and whose sources this group has. */
     public static List<Claim> inForce(Transaction tx, Stamp stamp) {
-        List<Claim> claims = tx.get(TABLE, ROW);
+        return inForce(tx, stamp, CLAIMS);
+    }
+
+    private static List<Claim> inForce(Transaction tx, Stamp stamp, byte[] row) {
+        List<Claim> claims = tx.get(TABLE, row);
         return claims == null
                 ? List.of()
                 : claims.stream()
@@ -111,7 +154,8 @@ public final class SourceClaims {
     public static void requireKept(Transaction tx, List<Claim> before) throws RefusedException {
         for (Claim claim : before) {
             if (!claim.hasItsSource(tx)
-                    && Objects.requireNonNullElse(tx.get(TABLE, ROW), List.of()).contains(claim)) {
+                    && Objects.requireNonNullElse(tx.get(TABLE, CLAIMS), List.of())
+                            .contains(claim)) {
                 throw new RefusedException(Refusal.SPLITTING);
             }
         }

@@ -37,6 +37,7 @@ public final class TransferRules {
             case TransferCommand.ReceiveRename c -> receive(tx, stamp, c);
             case TransferCommand.FinishRename(ObjectCommand.RenameObject c) -> finish(tx, stamp, c);
             case TransferCommand.ClaimSource(ObjectCommand.RenameObject c) -> SourceClaims.claim(tx, stamp, c);
+            case TransferCommand.ReserveSource(ObjectCommand.RenameObject c) -> SourceClaims.reserve(tx, stamp, c);
             case TransferCommand.ReleaseSource(ObjectCommand.RenameObject c) ->
                 SourceClaims.release(PartitionScope.enter(tx, stamp, c.partition(), c.source()), c);
             case TransferCommand.ReceiveCompose c -> receive(tx, stamp, c);

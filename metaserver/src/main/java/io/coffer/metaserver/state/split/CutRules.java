@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.split;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.KeyOrder;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -12,6 +13,7 @@ import io.coffer.metaserver.state.bucket.Partitions;
 import io.coffer.metaserver.state.bucket.StoredCut;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.bucket.Usage;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
 
@@ -29,11 +31,16 @@ final class CutRules {
         }
         StoredCut other = StoredCut.read(tx);
         if (other == null) {
-            new StoredCut(new Cut(c.partition().bucket(), partition.id(), c.key(), partition.startKey()), Usage.NONE)
+            new StoredCut(
+                            new Cut(c.partition().bucket(), partition.id(), c.key(), partition.startKey(), false),
+                            Usage.NONE)
                     .store(tx);
         } else if (!other.cut().partition().equals(partition.id())
                 || !(c.key().isEmpty() || c.key().equals(other.cut().key()))) {
             throw new RefusedException(Refusal.ENTITY_IN_USE, "the group is preparing another cut");
+        } else if (other.cut().automatic() && !c.key().isEmpty()) {
+            // An operator orders the very cut that the group has chosen.
+            store(tx, other.cut(), c.key(), other.cut().countedUntil(), other.counted(), false);
         }
     }
 
@@ -55,13 +62,14 @@ final class CutRules {
                 seeksMiddle ? partition.partition().endKey() : cut.key())) {
             for (String key = keys.nextKey(); key != null; key = keys.nextKey()) {
                 if (keys.passed() >= rows) {
-                    store(tx, cut, cut.key(), key, counted);
+                    store(tx, cut, cut.key(), key, counted, false);
                     return;
                 }
                 Usage more = counted.plus(keys.count(key), 1);
                 if (seeksMiddle && counted.rows() > 0 && 2 * more.rows() > total) {
                     String middle = last.isEmpty() ? key : shortestAfter(last, key);
-                    store(tx, cut, middle, middle, counted);
+                    boolean automatic = ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS);
+                    store(tx, cut, middle, middle, counted, automatic);
                     return;
                 }
                 counted = more;
@@ -71,12 +79,13 @@ final class CutRules {
         if (seeksMiddle) {
             StoredCut.delete(tx);
         } else {
-            store(tx, cut, cut.key(), cut.key(), counted);
+            store(tx, cut, cut.key(), cut.key(), counted, false);
         }
     }
 
-    private static void store(Transaction tx, Cut cut, String key, String countedUntil, Usage counted) {
-        new StoredCut(new Cut(cut.bucket(), cut.partition(), key, countedUntil), counted).store(tx);
+    private static void store(
+            Transaction tx, Cut cut, String key, String countedUntil, Usage counted, boolean automatic) {
+        new StoredCut(new Cut(cut.bucket(), cut.partition(), key, countedUntil, automatic), counted).store(tx);
     }
 
     /** The shortest beginning of a key that sorts after the one before it. It keeps layouts small, and a folder whole where the keys allow that. */

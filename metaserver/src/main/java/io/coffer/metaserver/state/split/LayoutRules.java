@@ -120,7 +120,8 @@ public final class LayoutRules {
                     StoredBucket stored = BucketRules.find(reader, id);
                     return stored != null
                             && stored.bucket().partitionIn(c.fork().parent()).isPresent()
-                            && (c.fork().key().isEmpty() || !stored.bucket().isKeptWhole());
+                            && (c.fork().key().isEmpty()
+                                    || stored.bucket().mayBeCut(c.fork().needsConsent()));
                 });
     }
 

@@ -50,7 +50,8 @@ public final class SplitQueries {
                             stored.partition(),
                             usage.rows(),
                             usage.quantity().bytes(),
-                            rates.getOrDefault(id, 0L)));
+                            rates.getOrDefault(id, 0L),
+                            stored.renames()));
                 }
             }
             return new PartitionsPage(found, rows.valid() ? Keys.numberOf(rows.key()) : 0);

@@ -6,12 +6,15 @@ import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.split.Cut;
 import io.coffer.common.metadata.split.Fork;
 import io.coffer.common.metadata.split.SplitCommand;
 import io.coffer.common.metadata.split.SplitState;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.BucketRows;
+import io.coffer.metaserver.state.bucket.Partitions;
 import io.coffer.metaserver.state.bucket.StoredCut;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.content.Relatives;
@@ -107,7 +110,12 @@ public final class SplitRules {
                 || !fork.equals(fork.cutting(stored.cut().bucket(), stored.cut().key()))) {
             throw new RefusedException(Refusal.PRECONDITION_FAILED, "the cut is not counted");
         }
-        return fork;
+        // No rename can follow before the pause ends, and the system group knows whether the owner has agreed.
+        Cut cut = stored.cut();
+        StoredPartition partition = Partitions.find(reader, new PartitionRef(cut.bucket(), cut.partition(), 0));
+        return cut.automatic() && partition.renames().needsConsent(partition.partition())
+                ? fork.needingConsent()
+                : fork;
     }
 
     private static Fork ofOpenPartitions(Reader reader, Fork fork) throws RefusedException {

@@ -2,17 +2,32 @@ package io.coffer.metaserver.state.split;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
+import io.coffer.common.id.VersionId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.object.ClientToken;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectCondition;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.TransferCommand;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.split.Fork;
 import io.coffer.common.metadata.split.LayoutCommand;
+import io.coffer.common.metadata.split.OutgrownGroups;
 import io.coffer.common.metadata.split.SplitCommand;
 import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.metaserver.machine.TestGroup;
@@ -22,10 +37,12 @@ import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.ScalarRows;
 import io.coffer.metaserver.store.Table;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -91,11 +108,7 @@ final class SplitRowsFormatTest {
         PartitionCommand.ReopenPartition reopen = new PartitionCommand.ReopenPartition(bucket, lower, 0, 5);
         metadata.tell(PARENT, reopen);
 
-        ByteBuffer row = metadata.read(
-                PARENT,
-                store -> store.begin().get(new Table<>(Family.PARTITIONS, ScalarRows.BYTES), Keys.partition(lower)));
-        assertThat(HexFormat.of().formatHex(ScalarRows.BYTES.encode(row)))
-                .isEqualTo("0801120908021a016d200128022a0218014805");
+        assertThat(partitionRow(lower)).isEqualTo("0801120908021a016d200128022a0218014805");
         assertThat(Stream.of(
                                 new BucketCommand.FenceDeletions(bucket),
                                 new PartitionCommand.ClosePartition(bucket, lower, 5),
@@ -106,11 +119,92 @@ final class SplitRowsFormatTest {
                 .containsExactly("8a26020801", "b20606080110021805", "ba0606080110022005", "620408011005");
     }
 
+    @Test
+    void theRecordsOfRenamesKeepTheirBytes() {
+        metadata.tell(PARENT, new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+        Bucket bucket = metadata.given().bucket("photos", TestGroup.OWNER);
+        List.of("a", "z").forEach(key -> metadata.given().object(bucket, key, 10));
+        Partition whole = bucket.partitions().getFirst();
+        PartitionRef ref = new PartitionRef(bucket.id(), whole.id(), whole.epoch());
+        VersionId version = metadata.ask(
+                        PARENT, new ObjectQuery.GetObject(ref, "a", VersionSelector.LATEST, Window.NONE))
+                .version()
+                .version();
+        String unused = partitionRow(whole.id());
+        TransferCommand.ReserveSource reserve = new TransferCommand.ReserveSource(
+                rename(ref, "a", version, new ClientToken(7, 8, ByteBuffer.allocate(1))));
+
+        metadata.tell(PARENT, rename(ref, "z", null, null));
+        metadata.tell(PARENT, reserve);
+        metadata.tell(PARENT, new SplitCommand.BeginCut(ref, ""));
+        String key = metadata.tell(PARENT, new SplitCommand.CountCut(10)).cut().key();
+        metadata.tell(
+                PARENT,
+                new SplitCommand.ForkGroup(new Fork(
+                        PARENT, new GroupId(100), new PartitionId(2), new PartitionId(3), List.of(bucket.id()), key)));
+
+        assertThat(String.join(
+                        "\n",
+                        unused,
+                        partitionRow(whole.id()),
+                        HexFormat.of().formatHex(MetadataCodec.encode(reserve).toByteArray()),
+                        rows(PARENT)))
+                .isEqualTo("""
+                080112060801200128012a0218015001
+                080112060801200128012a0218015002
+                ca263b0a060801100118011201611a002201792a003894b4e4f4cb0342170a12090700000000000000110800000000000000120100490380982817650600
+                cut=0a0c080110011a01792201792801120608011001280a
+                fork=08011064180220032a01013201793801
+                source_reservations=0a21080112016119038098281765060022017928b08af3c2b134310700000000000000
+                """);
+        assertThat(DocumentKind.CUTS_ALLOWED.toMessage().getNumber()).isEqualTo(617);
+    }
+
+    @Test
+    void theOutgrownGroupsKeepTheirText() {
+        OutgrownGroups groups = new OutgrownGroups(List.of(
+                new OutgrownGroups.Entry(new GroupId(100), new BucketId(7), OutgrownGroups.Limit.LOAD),
+                new OutgrownGroups.Entry(PARENT, new BucketId(12), OutgrownGroups.Limit.SIZE)));
+        String text = "1\t12\tSIZE\n100\t7\tLOAD\n";
+
+        assertThat(groups.encode()).isEqualTo(StandardCharsets.UTF_8.encode(text));
+        assertThat(OutgrownGroups.decode(StandardCharsets.UTF_8.encode(text))).isEqualTo(groups);
+    }
+
+    private static ObjectCommand.RenameObject rename(
+            PartitionRef ref, String source, @Nullable VersionId version, @Nullable ClientToken token) {
+        return new ObjectCommand.RenameObject(
+                ref,
+                source,
+                version,
+                ObjectCondition.NONE,
+                "y",
+                ObjectCondition.NONE,
+                Versioning.UNVERSIONED,
+                TestGroup.OWNER,
+                token);
+    }
+
+    private String partitionRow(PartitionId id) {
+        ByteBuffer row = metadata.read(
+                PARENT,
+                store -> store.begin().get(new Table<>(Family.PARTITIONS, ScalarRows.BYTES), Keys.partition(id)));
+        return HexFormat.of().formatHex(ScalarRows.BYTES.encode(row));
+    }
+
     private String rows(GroupId group) {
         Table<ByteBuffer> raw = new Table<>(Family.META, ScalarRows.BYTES);
         return metadata.read(
                 group,
-                store -> Stream.of("cut", "fork", "last_group", "leftover", "open_split", "ranges_to_drop", "relatives")
+                store -> Stream.of(
+                                "cut",
+                                "fork",
+                                "last_group",
+                                "leftover",
+                                "open_split",
+                                "ranges_to_drop",
+                                "relatives",
+                                "source_reservations")
                         .flatMap(name -> store.begin().keys(raw, Keys.utf8(name)).stream()
                                 .map(key -> name + HexFormat.of().formatHex(key, name.length(), key.length) + "="
                                         + HexFormat.of()

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.split.Cut;
 import io.coffer.common.metadata.split.PartitionsPage;
+import io.coffer.common.metadata.split.RenameUse;
 import io.coffer.common.metadata.split.SplitCommand;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -31,8 +32,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the partitions of a bucket, orders cuts, and keeps buckets whole. The leader of a group carries a cut out. Thread-safe. */
+/** Shows the partitions of a bucket, orders cuts, and forbids or allows them. The leader of a group carries a cut out. Thread-safe. */
 public final class SplitRoutes {
+    private static final Access CHOOSING = Access.OPERATIONS.orOwn("s3:PutBucketPolicy");
+
     private final MetadataService metadata;
     private final BucketService buckets;
     private final NamedBuckets named;
@@ -43,11 +46,25 @@ public final class SplitRoutes {
         this.named = new NamedBuckets(parts, reach);
     }
 
+    /** Whether a bucket is cut when it outgrows its group. */
+    enum AutomaticCuts {
+        UNTIL_RENAME,
+        AGREED,
+        OFF_RENAMES,
+        OFF_OLD_BUCKET,
+        OFF_KEPT_WHOLE,
+        OFF_SINGLE_NODE,
+        UNKNOWN
+    }
+
     record BucketPartitions(
             String bucket,
 
-            @Meaning("Whether an operator has forbidden further cuts.")
+            @Meaning("Whether further cuts are forbidden, including those that an operator orders.")
             boolean keptWhole,
+
+            @Meaning("Whether it is cut when it outgrows its group, and why; see docs/operate/splits.md.")
+            AutomaticCuts automaticCuts,
 
             @Meaning("In the order of their keys.") List<ListedPartition> partitions) {}
 
@@ -70,6 +87,11 @@ public final class SplitRoutes {
             @Meaning("The average since the previous measurement, over at least five seconds.") @Nullable
             Long requestsPerSecond,
 
+            @Meaning(
+                    "Whether clients have renamed or composed objects in it. UNKNOWN: not since cluster version 7, but it is older.")
+            @Nullable
+            RenameUse renames,
+
             @Meaning("The key at which it is about to be cut; empty if there is none yet.")
             String nextCut,
 
@@ -82,47 +104,68 @@ public final class SplitRoutes {
                 Route.route(
                                 "GetBucketPartitions",
                                 "GET buckets/{bucket}/partitions",
-                                Access.READ_ONLY,
-                                "Shows the partitions of a bucket with their keys, groups, sizes and load.")
+                                Access.READ_ONLY.orOwn("s3:ListBucket"),
+                                "Shows the partitions of a bucket with their keys, groups, sizes and load, and whether it is cut automatically.")
                         .answers(BucketPartitions.class, routes::show),
                 Route.route(
                                 "SplitBucket",
                                 "POST buckets/{bucket}/split",
                                 Access.OPERATIONS,
-                                "Orders a cut of a bucket, unless a partition begins at the key. 409 CutUnderWay while the group prepares another cut, 409 KeptWhole, 409 OneProcess in a single-node deployment.")
+                                "Orders a cut of a bucket, unless a partition begins at the key. Renames and compositions across the cut are not atomic. 409 CutUnderWay while the group prepares another cut, 409 KeptWhole, 409 OneProcess in a single-node deployment.")
                         .body(Field.name("key", "The first key of the new partition. No object needs to have it.")
                                 .needed())
                         .does(routes::split),
                 Route.route(
                                 "KeepBucketWhole",
                                 "PUT buckets/{bucket}/keep-whole",
-                                Access.OPERATIONS,
+                                CHOOSING,
                                 "Forbids further cuts of a bucket, and cancels those that are ordered. 409 OneProcess in a single-node deployment.")
                         .does(routes::keepWhole),
                 Route.route(
                                 "AllowBucketCuts",
                                 "DELETE buckets/{bucket}/keep-whole",
-                                Access.OPERATIONS,
-                                "Allows cuts of a bucket again.")
+                                CHOOSING,
+                                "Allows cuts of a bucket. From cluster version 7 this is the consent to automatic cuts, although they make renames and compositions non-atomic.")
                         .does(routes::allowCuts));
     }
 
-    private BucketPartitions show(AdminRequest request) throws RefusedException, RequestException {
-        Bucket bucket = named.visible(request);
+    private BucketPartitions show(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        Bucket bucket = named.allowed(request);
+        ClusterMap map = map();
         SplitSurvey survey = new SplitSurvey(
                 metadata,
-                map(),
+                map,
                 bucket.partitions().stream().map(Partition::group).toList());
         Map<Partition, PartitionsPage.Load> loads = survey.loadsOf(bucket);
         return new BucketPartitions(
                 bucket.qualifiedName(),
                 bucket.isKeptWhole(),
+                map.groups().isEmpty() ? AutomaticCuts.OFF_SINGLE_NODE : automaticCuts(bucket, loads),
                 bucket.partitions().stream()
                         .map(partition -> listed(
                                 partition,
                                 survey.splitOf(partition.group()),
                                 Optional.ofNullable(loads.get(partition))))
                         .toList());
+    }
+
+    private static AutomaticCuts automaticCuts(Bucket bucket, Map<Partition, PartitionsPage.Load> loads) {
+        if (bucket.isKeptWhole()) {
+            return AutomaticCuts.OFF_KEPT_WHOLE;
+        }
+        if (bucket.allowsCuts()) {
+            return AutomaticCuts.AGREED;
+        }
+        List<PartitionsPage.Load> told = bucket.partitions().stream()
+                .filter(loads::containsKey)
+                .map(loads::get)
+                .toList();
+        return told.stream()
+                .filter(PartitionsPage.Load::needsConsent)
+                .findAny()
+                .map(load ->
+                        load.renames() == RenameUse.SEEN ? AutomaticCuts.OFF_RENAMES : AutomaticCuts.OFF_OLD_BUCKET)
+                .orElse(told.size() == bucket.partitions().size() ? AutomaticCuts.UNTIL_RENAME : AutomaticCuts.UNKNOWN);
     }
 
     private static ListedPartition listed(
@@ -135,6 +178,7 @@ public final class SplitRoutes {
                 load.map(PartitionsPage.Load::rows).orElse(null),
                 load.map(PartitionsPage.Load::bytes).orElse(null),
                 load.map(PartitionsPage.Load::requestsPerSecond).orElse(null),
+                load.map(PartitionsPage.Load::renames).orElse(null),
                 cut != null && cut.partition().equals(partition.id()) ? cut.key() : "",
                 split.obstacle());
     }
@@ -184,11 +228,15 @@ public final class SplitRoutes {
     }
 
     private void allowCuts(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        buckets.remove(splittable(request), DocumentKind.KEEP_WHOLE);
+        Bucket bucket = splittable(request);
+        if (metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+            buckets.put(bucket, DocumentKind.CUTS_ALLOWED, ByteBuffer.allocate(0));
+        }
+        buckets.remove(bucket, DocumentKind.KEEP_WHOLE);
     }
 
     private Bucket splittable(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        Bucket bucket = named.visible(request);
+        Bucket bucket = named.allowed(request);
         if (map().groups().isEmpty()) {
             throw new AdminException(
                     409, "OneProcess", "a single-node deployment has one group for all buckets, and never splits it");
