@@ -43,8 +43,10 @@ final class Client implements AutoCloseable {
             new Choice("copy", 5, this::copy),
             new Choice("compose", 3, this::compose),
             new Choice("rename", 4, this::rename),
-            new Choice("tag", 8, this::tag),
-            new Choice("retention", 4, this::extendRetention),
+            new Choice("tag", 7, () -> tag(_ -> true)),
+            new Choice("mirrored tag", 4, () -> tag(bucket -> bucket.twin != null)),
+            new Choice("retention", 3, () -> extendRetention(bucket -> bucket.is(LOCKABLE))),
+            new Choice("mirrored retention", 2, () -> extendRetention(bucket -> bucket.twin != null)),
             new Choice("event hold", 4, this::toggleEventHold),
             new Choice("legal hold", 2, this::toggleLegalHold),
             new Choice("delete", 5, this::delete),
@@ -215,8 +217,8 @@ final class Client implements AutoCloseable {
                 }));
     }
 
-    private void tag() {
-        withVersion(_ -> true, version -> !version.isMarker(), (key, version) -> {
+    private void tag(Predicate<Bucket> in) {
+        withVersion(in, version -> !version.isMarker(), (key, version) -> {
             String tag = Choice.any(
                     random,
                     TAGS.stream().filter(other -> !other.equals(version.tag())).toList());
@@ -232,8 +234,8 @@ final class Client implements AutoCloseable {
         });
     }
 
-    private void extendRetention() {
-        withVersion(bucket -> bucket.is(LOCKABLE), version -> !version.isMarker(), (key, version) -> {
+    private void extendRetention(Predicate<Bucket> in) {
+        withVersion(in, version -> !version.isMarker(), (key, version) -> {
             Lock lock = version.lock().extended(scene.lockMode);
             amend(key, version, one -> one.withLock(lock), "PUT", "retention", lock.retentionDocument());
         });
@@ -260,11 +262,6 @@ final class Client implements AutoCloseable {
 
     private void amend(
             Key key, Version version, UnaryOperator<Version> how, String method, String subresource, String document) {
-        if (key.twin()
-                .filter(twin -> twin.versions.stream().noneMatch(one -> one.serial() == version.serial()))
-                .isPresent()) {
-            key.amendedAlone.add(String.valueOf(version.id()));
-        }
         answers.amend(
                 key,
                 new Change().amend(key, version, how),

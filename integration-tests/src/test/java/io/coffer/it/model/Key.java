@@ -1,10 +1,8 @@
 package io.coffer.it.model;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A key of the model. Only one client uses it, so the order of its changes is known. The checks use it while no client runs. */
@@ -27,9 +25,6 @@ final class Key {
 
     /** The kinds of event that its changes must have caused, oldest first. An optional one ends with a question mark. */
     final List<String> events = new ArrayList<>();
-
-    /** The ids of the versions whose tags or lock a client has tried to change here, after their deletion at the other site. */
-    final Set<String> amendedAlone = new HashSet<>();
 
     Key(Bucket bucket, String name, int client) {
         this.bucket = bucket;

@@ -13,8 +13,6 @@ final class Moves {
     private final Scene scene;
     private @Nullable Bucket moving;
     private int count;
-    private int attempts;
-    private long startSerial;
 
     Moves(Scene scene) {
         this.scene = scene;
@@ -26,7 +24,6 @@ final class Moves {
             moving = scene.model.add(new Bucket(scene.remote, "moving-" + ++count, Bucket.Trait.MOVING), 4);
             moving.createAt(scene.remote, Scene.REMOTE_POLICY);
             moving.createAt(scene.store, Operator.anyPolicy(random));
-            attempts = 0;
         }
     }
 
@@ -54,8 +51,6 @@ final class Moves {
         Stored.list(scene.store, bucket.name).forEach(Stored::tryToDelete);
         scene.store.admin("PUT", bucket.route("adoption"), Map.of("source", Scene.OTHER + "/" + bucket.name));
         bucket.site = scene.store;
-        attempts++;
-        startSerial = Version.nextSerial();
         scene.journal.count("start of an adoption", true);
     }
 
@@ -120,10 +115,5 @@ final class Moves {
     /** Whether the bucket's objects may still be at the old store. */
     boolean isAdopting(Bucket bucket) {
         return bucket == moving && bucket.site == scene.store;
-    }
-
-    /** Whether the version is older than this adoption, and an earlier one was given up. */
-    boolean precedesRepeatedAdoption(Version version) {
-        return attempts > 1 && version.serial() < startSerial;
     }
 }

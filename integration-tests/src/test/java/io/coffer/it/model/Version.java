@@ -17,7 +17,7 @@ record Version(
     static final String TAG = "colour";
     private static final AtomicLong SERIALS = new AtomicLong();
 
-    static long nextSerial() {
+    private static long nextSerial() {
         return SERIALS.incrementAndGet();
     }
 

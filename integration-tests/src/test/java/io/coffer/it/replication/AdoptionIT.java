@@ -6,6 +6,7 @@ import static io.coffer.it.replication.ReplicationSetup.adopt;
 import static io.coffer.it.replication.ReplicationSetup.awaitState;
 import static io.coffer.it.replication.ReplicationSetup.bytes;
 import static io.coffer.it.replication.ReplicationSetup.command;
+import static io.coffer.it.replication.ReplicationSetup.delete;
 import static io.coffer.it.replication.ReplicationSetup.limit;
 import static io.coffer.it.replication.ReplicationSetup.lockable;
 import static io.coffer.it.replication.ReplicationSetup.multipart;
@@ -15,9 +16,12 @@ import static io.coffer.it.replication.ReplicationSetup.remote;
 import static io.coffer.it.replication.ReplicationSetup.tag;
 import static io.coffer.it.replication.ReplicationSetup.tags;
 import static io.coffer.it.replication.ReplicationSetup.text;
+import static io.coffer.it.replication.ReplicationSetup.texts;
 import static io.coffer.it.replication.ReplicationSetup.tryAdmin;
 import static io.coffer.it.replication.ReplicationSetup.user;
+import static io.coffer.it.replication.ReplicationSetup.versioned;
 import static io.coffer.it.replication.ReplicationSetup.versions;
+import static io.coffer.it.replication.ReplicationSetup.wipe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -27,12 +31,15 @@ import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.ObjectLockMode;
 
@@ -143,6 +150,76 @@ class AdoptionIT {
 
         assertThat(store.request("GET", "/" + old).send().elements("Key")).containsExactly("large", "new");
         assertThat(store.request("GET", "/" + bucket).send().elements("Key")).containsExactly("new");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSecondAdoptionTakesTheWritesOfTheFirst(boolean hasVersions, Store store) {
+        String old = hasVersions ? versioned(store) : store.newBucket();
+        put(store, old, "edited", "old");
+        String bucket = store.newBucket();
+        String remote = adopt(store, bucket, store, old, 0);
+        for (String key : List.of("added", "deleted", "edited")) {
+            put(store, bucket, key, "first");
+        }
+        awaitState(store, bucket, "current");
+        command(store, 0, "adopt abort " + bucket);
+        wipe(store, bucket);
+        List<String> expected = new ArrayList<>(texts(store, old));
+
+        command(store, 0, "adopt start " + remote + "/" + old + " " + bucket);
+        assertThat(texts(store, bucket)).isEqualTo(expected).contains("added first", "edited first");
+        store.s3()
+                .listObjectVersions(list -> list.bucket(bucket).prefix("deleted"))
+                .versions()
+                .forEach(one -> delete(store, bucket, one.key(), one.versionId()));
+        expected.remove("deleted first");
+        command(store, 0, "adopt finish " + bucket);
+
+        assertThat(texts(store, bucket)).isEqualTo(expected);
+    }
+
+    /** The deletion stays here, and the copy has no room for its origin if it has much metadata. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2030})
+    void aVersionThatWasWrittenBackAndDeletedDoesNotComeBack(int metadataBytes, Store store) {
+        String old = store.newBucket();
+        String bucket = store.newBucket();
+        adopt(store, bucket, store, old, 0);
+        awaitAdoption(store, bucket, "proved");
+        store.s3()
+                .putBucketVersioning(
+                        put -> put.bucket(bucket).versioningConfiguration(versioning -> versioning.status("Enabled")));
+        String id = store.s3()
+                .putObject(
+                        put -> put.bucket(bucket).key("key").metadata(Map.of("m", "x".repeat(metadataBytes))),
+                        RequestBody.fromString("withdrawn"))
+                .versionId();
+        awaitState(store, bucket, "current");
+
+        delete(store, bucket, "key", id);
+
+        assertThat(command(store, 0, "adopt finish " + bucket)).contains("0 versions", "Another 1 ");
+        assertThat(texts(store, old)).containsExactly("key withdrawn");
+        assertThat(texts(store, bucket)).isEmpty();
+    }
+
+    @Test
+    void theProofFindsAnObjectThatOnlySeemsWrittenBack(Store store) {
+        String old = store.newBucket();
+        String bucket = store.newBucket();
+        adopt(store, bucket, store, old, 0);
+        put(store, bucket, "original", "1");
+        awaitState(store, bucket, "current");
+
+        ok(store.request("PUT", "/" + old + "/twin")
+                .header("x-amz-copy-source", "/" + old + "/original")
+                .send());
+
+        assertThat(store.request("HEAD", "/" + old + "/twin").send().header("x-amz-meta-coffer-origin"))
+                .isNotNull();
+        assertThat(command(store, 0, "adopt finish " + bucket)).contains("1 versions", "Another 1 ");
+        assertThat(texts(store, bucket)).containsExactly("original 1", "twin 1");
     }
 
     @Test

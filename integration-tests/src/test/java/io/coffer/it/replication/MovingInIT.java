@@ -5,18 +5,25 @@ import static io.coffer.it.replication.ReplicationSetup.awaitState;
 import static io.coffer.it.replication.ReplicationSetup.bytes;
 import static io.coffer.it.replication.ReplicationSetup.client;
 import static io.coffer.it.replication.ReplicationSetup.command;
+import static io.coffer.it.replication.ReplicationSetup.configure;
+import static io.coffer.it.replication.ReplicationSetup.delete;
 import static io.coffer.it.replication.ReplicationSetup.findings;
 import static io.coffer.it.replication.ReplicationSetup.limit;
 import static io.coffer.it.replication.ReplicationSetup.lockable;
+import static io.coffer.it.replication.ReplicationSetup.markers;
 import static io.coffer.it.replication.ReplicationSetup.multipart;
 import static io.coffer.it.replication.ReplicationSetup.ok;
 import static io.coffer.it.replication.ReplicationSetup.put;
 import static io.coffer.it.replication.ReplicationSetup.remote;
 import static io.coffer.it.replication.ReplicationSetup.replicate;
+import static io.coffer.it.replication.ReplicationSetup.rule;
 import static io.coffer.it.replication.ReplicationSetup.tag;
 import static io.coffer.it.replication.ReplicationSetup.tags;
 import static io.coffer.it.replication.ReplicationSetup.text;
+import static io.coffer.it.replication.ReplicationSetup.texts;
+import static io.coffer.it.replication.ReplicationSetup.versioned;
 import static io.coffer.it.replication.ReplicationSetup.versions;
+import static io.coffer.it.replication.ReplicationSetup.wipe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -261,6 +268,71 @@ class MovingInIT {
             awaitState(store, BUCKET, "current");
             assertThat(findings(store, BUCKET)).isEmpty();
             assertThat(versions(other, BUCKET)).hasSize(2);
+        }
+    }
+
+    @Test
+    void aChangeBringsNoDeletedVersionBackToAMinio() throws Exception {
+        try (Minio minio = new Minio(directory)) {
+            Store other = minio.store();
+            lockable(other, BUCKET);
+            lockable(store, BUCKET);
+            String late = put(store, BUCKET, "key", "late");
+            put(store, BUCKET, "key", "kept");
+            String withdrawn = put(store, BUCKET, "key", "withdrawn");
+            store.s3().listObjectVersions(list -> list.bucket(BUCKET)).versions().stream()
+                    .filter(one -> !one.versionId().equals(late))
+                    .forEach(one -> tag(store, BUCKET, "key", one.versionId(), "sent"));
+            ok(configure(
+                    store,
+                    BUCKET,
+                    rule(
+                            remote(store, other) + "/" + BUCKET,
+                            "<Filter><Tag><Key>t</Key><Value>sent</Value></Tag></Filter>" + markers("Disabled"))));
+            awaitState(store, BUCKET, "current");
+            delete(
+                    other,
+                    BUCKET,
+                    "key",
+                    other.request("HEAD", "/photos/key").send().header("x-amz-version-id"));
+
+            store.s3()
+                    .putObjectLegalHold(put -> put.bucket(BUCKET)
+                            .key("key")
+                            .versionId(withdrawn)
+                            .legalHold(hold -> hold.status(ObjectLockLegalHoldStatus.ON)));
+            tag(store, BUCKET, "key", late, "sent");
+            awaitState(store, BUCKET, "current");
+
+            assertThat(texts(other, BUCKET)).containsExactly("key kept", "key late", "key kept");
+            assertThat(findings(store, BUCKET)).containsExactly("different key it is missing");
+            command(store, 0, "replication resync " + BUCKET);
+            awaitState(store, BUCKET, "current");
+            assertThat(text(other, BUCKET, "key")).isEqualTo("withdrawn");
+        }
+    }
+
+    @Test
+    void aWipedBucketAdoptsItsReplicaFromAMinio() throws Exception {
+        try (Minio minio = new Minio(directory)) {
+            Store other = minio.store();
+            String remote = remote(store, other);
+            for (String replica : List.of(versioned(other), other.newBucket())) {
+                String bucket = versioned(store);
+                put(store, bucket, "key", "first");
+                put(store, bucket, "key", "second");
+                replicate(store, bucket, remote + "/" + replica);
+                awaitState(store, bucket, "current");
+                command(store, 0, "replication stop " + bucket);
+                wipe(store, bucket);
+
+                command(store, 0, "adopt start --one-way " + remote + "/" + replica + " " + bucket);
+                command(store, 0, "adopt finish " + bucket);
+
+                assertThat(texts(store, bucket))
+                        .isEqualTo(texts(other, replica))
+                        .startsWith("key second");
+            }
         }
     }
 

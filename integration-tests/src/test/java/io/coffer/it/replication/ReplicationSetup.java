@@ -190,6 +190,28 @@ final class ReplicationSetup {
                 .versionId();
     }
 
+    /** Deletes every version and delete marker. */
+    static void wipe(Store store, String bucket) {
+        ListObjectVersionsResponse all = store.s3().listObjectVersions(list -> list.bucket(bucket));
+        all.versions().forEach(one -> delete(store, bucket, one.key(), one.versionId()));
+        all.deleteMarkers().forEach(one -> delete(store, bucket, one.key(), one.versionId()));
+    }
+
+    static void delete(Store store, String bucket, String key, String versionId) {
+        store.s3().deleteObject(delete -> delete.bucket(bucket).key(key).versionId(versionId));
+    }
+
+    /** The key and the text of each version, in the order of a listing. */
+    static List<String> texts(Store store, String bucket) {
+        return store.s3().listObjectVersions(list -> list.bucket(bucket)).versions().stream()
+                .map(one -> one.key() + " "
+                        + store.s3()
+                                .getObjectAsBytes(
+                                        get -> get.bucket(bucket).key(one.key()).versionId(one.versionId()))
+                                .asUtf8String())
+                .toList();
+    }
+
     static String text(Store store, String bucket, String key) {
         return store.s3().getObjectAsBytes(get -> get.bucket(bucket).key(key)).asUtf8String();
     }

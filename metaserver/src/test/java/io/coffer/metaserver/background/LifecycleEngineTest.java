@@ -160,8 +160,7 @@ final class LifecycleEngineTest {
                 .version();
         metadata.tell(
                 partition.group(),
-                new ReplicaCommand.NoteReceipts(
-                        ref, List.of(destination.receiptFor(waiting, false, null, "")), List.of()));
+                new ReplicaCommand.NoteReceipts(ref, List.of(destination.receiptFor(waiting, null, "")), List.of()));
         time.advance(Duration.ofMillis(DAY));
         runAll();
         assertThat(objects()).isZero();

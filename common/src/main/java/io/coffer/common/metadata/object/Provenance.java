@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param arrivedMillis the time at which it came from another store; 0 if it was made here
  * @param foreignId its id in a store with other ids, or the name of its entry in an adopted store; empty for none
  * @param absent whether its bytes are still in the store that its bucket adopts
- * @param revision the number of changes that clients of this cluster, or a MinIO, have made to its tags, lock and ACL
+ * @param revision the number of changes that clients of this cluster, or a MinIO, have made to its tags, lock and ACL, and of those that this cluster passes on
  */
 public record Provenance(
         Source source,
@@ -45,7 +45,8 @@ public record Provenance(
      *
      * @param generation that of the destination
      * @param revision that of the version
-     * @param copy the version's id at a store with other ids, which is empty if that has no versioning; null if it has no copy
+     * @param copy the version's id at a store with other ids, which is empty if that has no versioning; null if it has no copy. At a Coffer it is
+     *     empty if only a change of the version has failed, and otherwise null
      * @param upload the id of the unfinished upload at such a store; empty for none
      */
     public record Receipt(

@@ -29,12 +29,18 @@ public sealed interface ReplicaCommand<R extends Reply> extends BucketGroupComma
      * @param version with a provenance that names its source
      * @param payload null for a description alone; {@link Payload.Assembled} takes all parts of an upload
      * @param adopts whether an adoption has found it. It is ignored if it was seen before, and the refusal is NO_SUCH_ENTITY once the adoption has ended
+     * @param overrules whether the adoption takes it although it was skipped, or is older than the adopted null version. It needs version 7
      */
     record PutReplica(
             PartitionRef partition,
             ObjectVersion version,
             @Nullable Payload payload,
-            boolean adopts) implements ReplicaCommand<Reply.Done> {
+            boolean adopts,
+            boolean overrules) implements ReplicaCommand<Reply.Done> {
+        public PutReplica(PartitionRef partition, ObjectVersion version, @Nullable Payload payload, boolean adopts) {
+            this(partition, version, payload, adopts, false);
+        }
+
         /** The id and the date follow from the sequence and the provenance, as they do in the stored version. */
         public PutReplica {
             long sequence = version.version().sequence();
@@ -69,7 +75,8 @@ public sealed interface ReplicaCommand<R extends Reply> extends BucketGroupComma
                     .setParts(version.parts())
                     .setAttributes(version.attributes().toMessage())
                     .setProvenance(version.provenance().toMessage())
-                    .setAdopts(adopts);
+                    .setAdopts(adopts)
+                    .setOverrules(overrules);
             if (version.checksum() != null) {
                 m.setChecksum(version.checksum().toMessage());
             }
@@ -98,7 +105,8 @@ public sealed interface ReplicaCommand<R extends Reply> extends BucketGroupComma
                             0,
                             provenance),
                     m.hasPayload() ? Payload.fromMessage(m.getPayload()) : null,
-                    m.getAdopts());
+                    m.getAdopts(),
+                    m.getOverrules());
         }
     }
 
@@ -121,7 +129,7 @@ public sealed interface ReplicaCommand<R extends Reply> extends BucketGroupComma
     /**
      * Stores receipts with the versions that still exist. It adds nothing to the change log.
      *
-     * @param skipped entries of an adopted store that are never to be taken
+     * @param skipped entries of an adopted store that are not to be taken, and the notes of its write-back
      */
     record NoteReceipts(PartitionRef partition, List<VersionReceipt> receipts, List<SourceEntry> skipped)
             implements ReplicaCommand<Reply.Done> {

@@ -122,11 +122,7 @@ public final class ReplicationDestination {
         }
         Provenance provenance = version.provenance();
         Provenance.Receipt receipt = receipt(version);
-        boolean own = switch (provenance.source()) {
-            case CLIENT, EXPIRATION -> true;
-            case MINIO, ADOPTION -> kind == Kind.COFFER;
-            case COFFER -> false;
-        };
+        boolean own = isOwn(version);
         boolean followsChanges =
                 own || (kind != Kind.FOREIGN && Objects.equals(rule.selection().replicaChanges(), true));
         if (receipt != null && receipt.generation() == generation.millis()) {
@@ -135,7 +131,30 @@ public final class ReplicationDestination {
         if (own) {
             return logged || receipt != null || !isExcludedAsExisting(rule, version);
         }
-        return (followsChanges && provenance.revision() > 0) || (kind != Kind.WRITE_BACK && isResent(version));
+        return (followsChanges && provenance.revision() > 0) || isOwed(version);
+    }
+
+    /** Whether this bucket is the one that sends the version to the destination. */
+    private boolean isOwn(ObjectVersion version) {
+        return switch (version.provenance().source()) {
+            case CLIENT, EXPIRATION -> true;
+            case MINIO, ADOPTION -> kind == Kind.COFFER;
+            case COFFER -> false;
+        };
+    }
+
+    /**
+     * Whether an outstanding version is to be created at a destination that lacks it. Otherwise only its changes are outstanding, and a destination
+     * that lacks it has deleted it, or gets it from another site.
+     */
+    public boolean isOwed(ObjectVersion version) {
+        return !hasArrived(receipt(version)) && (isOwn(version) || (kind != Kind.WRITE_BACK && isResent(version)));
+    }
+
+    private boolean hasArrived(Provenance.@Nullable Receipt receipt) {
+        return receipt != null
+                && receipt.generation() == generation.millis()
+                && (receipt.isComplete() || receipt.copy() != null);
     }
 
     public Provenance.@Nullable Receipt receipt(ObjectVersion version) {
@@ -143,13 +162,32 @@ public final class ReplicationDestination {
     }
 
     /** The receipt for the version as it is now. */
-    public ReplicaCommand.VersionReceipt receiptFor(
-            ObjectVersion version, boolean failed, @Nullable String copy, String upload) {
+    public ReplicaCommand.VersionReceipt receiptFor(ObjectVersion version, @Nullable String copy, String upload) {
+        return receiptFor(version, generation.millis(), false, copy, upload);
+    }
+
+    /** The receipt of a failed attempt. It keeps the generation in which the version has last arrived, and marks that arrival with a copy. */
+    public ReplicaCommand.VersionReceipt failureOf(ObjectVersion version) {
+        Provenance.Receipt before = receipt(version);
+        if (before == null) {
+            return receiptFor(version, generation.millis(), true, null, "");
+        }
+        String copy = before.copy() == null && hasArrived(before) ? "" : before.copy();
+        return receiptFor(
+                version, copy == null ? generation.millis() : before.generation(), true, copy, before.upload());
+    }
+
+    /** The receipt of an attempt that has made a copy, but not with all attributes. */
+    public ReplicaCommand.VersionReceipt failureOf(ObjectVersion version, String copy) {
+        return receiptFor(version, generation.millis(), true, copy, "");
+    }
+
+    private ReplicaCommand.VersionReceipt receiptFor(
+            ObjectVersion version, long ofGeneration, boolean failed, @Nullable String copy, String upload) {
         return new ReplicaCommand.VersionReceipt(
                 version.key(),
                 version.version(),
-                new Provenance.Receipt(
-                        id, generation.millis(), version.provenance().revision(), failed, copy, upload));
+                new Provenance.Receipt(id, ofGeneration, version.provenance().revision(), failed, copy, upload));
     }
 
     public Subscription subscription(int lane) {

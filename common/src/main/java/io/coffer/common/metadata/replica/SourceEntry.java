@@ -17,6 +17,16 @@ public record SourceEntry(String key, String name) {
         return new SourceEntry(adopted.key(), adopted.provenance().foreignId());
     }
 
+    /** The note that the write-back has begun to copy a version. No entry has such a name. */
+    public static SourceEntry writtenVersion(String key, long sequence) {
+        return new SourceEntry(key, "written version " + sequence);
+    }
+
+    /** The same note for a copy that does not name its origin. */
+    public static SourceEntry writtenSize(String key, long size) {
+        return new SourceEntry(key, "written size " + size);
+    }
+
     /** Empty for a store without versioning. */
     public String versionId() {
         int space = name.indexOf(' ');

@@ -318,18 +318,7 @@ final class ReplicationTurn {
                 progress = progress.with(progress.setAside().minus(key, id.sequence()));
             };
         }
-        Provenance.Receipt before = destination.receipt(failed);
-        parts.site()
-                .objects()
-                .replicas()
-                .note(
-                        bucket,
-                        List.of(destination.receiptFor(
-                                failed,
-                                true,
-                                before == null ? null : before.copy(),
-                                before == null ? "" : before.upload())),
-                        List.of());
+        parts.site().objects().replicas().note(bucket, List.of(destination.failureOf(failed)), List.of());
         SetAside.Failure failure = new SetAside.Failure(
                 key,
                 id.sequence(),

@@ -75,7 +75,7 @@ public final class Replicas {
     /** Merges the description of a version, or stores a delete marker. Returns false if the version's bytes are needed. */
     public boolean offer(Bucket bucket, ObjectVersion version) throws RequestException {
         try {
-            submit(bucket, version, null, false);
+            submit(bucket, version, null);
             return true;
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_VERSION) {
@@ -85,10 +85,17 @@ public final class Replicas {
         }
     }
 
-    /** Stores a version that an adoption has found, without its bytes. Nothing changes if it was seen before, or the adoption has ended. */
-    public void adopt(Bucket bucket, ObjectVersion version) throws RequestException {
+    /**
+     * Stores a version that an adoption has found, without its bytes. Nothing changes if it was seen before, or the adoption has ended.
+     *
+     * @param overrules see {@link ReplicaCommand.PutReplica}
+     */
+    public void adopt(Bucket bucket, ObjectVersion version, boolean overrules) throws RequestException {
         try {
-            submit(bucket, version, null, true);
+            metadata.submit(
+                    bucket,
+                    version.key(),
+                    partition -> new ReplicaCommand.PutReplica(partition, version, null, true, overrules));
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.NO_SUCH_ENTITY) {
                 throw refused(e);
@@ -108,14 +115,14 @@ public final class Replicas {
         }
     }
 
-    private Reply submit(Bucket bucket, ObjectVersion version, @Nullable Payload payload, boolean adopts)
+    private Reply submit(Bucket bucket, ObjectVersion version, @Nullable Payload payload)
             throws RefusedException, RequestException {
         if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
             throw new RequestException(RequestError.UPGRADE_UNFINISHED);
         }
         EventHolds.requireStorable(metadata, version.attributes());
         return metadata.submit(
-                bucket, version.key(), partition -> new ReplicaCommand.PutReplica(partition, version, payload, adopts));
+                bucket, version.key(), partition -> new ReplicaCommand.PutReplica(partition, version, payload, false));
     }
 
     private static RequestException refused(RefusedException e) {
@@ -139,7 +146,7 @@ public final class Replicas {
                         boolean keeps = version.checksum() != null
                                 || version.provenance().source() == Provenance.Source.COFFER;
                         ObjectVersion summed = keeps ? version : version.withContent(version.parts(), checksum);
-                        stored.commit(() -> submit(object.bucket(), summed, stored.payload(), false));
+                        stored.commit(() -> submit(object.bucket(), summed, stored.payload()));
                     });
         } catch (RefusedException e) {
             present(object.bucket(), version, e);
@@ -281,7 +288,7 @@ public final class Replicas {
                 given.attributes().withEncryption(upload.attributes().encryption()),
                 given.provenance());
         try {
-            submit(bucket, version, new Payload.Assembled(upload.id(), parts), false);
+            submit(bucket, version, new Payload.Assembled(upload.id(), parts));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.PRECONDITION_FAILED || e.refusal() == Refusal.INVALID_ARGUMENT) {
                 uploads.abort(bucket, version.key(), upload.id());
@@ -290,7 +297,7 @@ public final class Replicas {
         }
     }
 
-    /** @param skipped entries of an adopted store that are never to be taken */
+    /** @param skipped see {@link ReplicaCommand.NoteReceipts} */
     public void note(Bucket bucket, List<ReplicaCommand.VersionReceipt> receipts, List<SourceEntry> skipped)
             throws RequestException {
         try {

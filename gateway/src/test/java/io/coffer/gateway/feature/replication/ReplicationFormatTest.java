@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.metadata.replica.RemoteBucket;
+import io.coffer.common.metadata.replica.SourceEntry;
 import io.coffer.gateway.feature.replication.adopt.Adoption;
 import io.coffer.gateway.feature.replication.adopt.AdoptionProgress;
 import io.coffer.gateway.feature.replication.link.ReplicaFrame;
@@ -36,8 +37,10 @@ class ReplicationFormatTest {
 
     @Test
     void anAdoptionAndItsProgress() {
-        assertStoredAs(new Adoption("r", "b", true, Adoption.Stage.FINISHING, 1, 2), """
+        assertStoredAs(new Adoption("r", "b", true, Adoption.Stage.FINISHING, 1, 2, false), """
                 {"remote":"r","bucket":"b","versioned":true,"stage":"FINISHING","startedMillis":1,"askedMillis":2}""");
+        assertStoredAs(new Adoption("r", "b", true, Adoption.Stage.ADOPTING, 1, 2, true), """
+                {"remote":"r","bucket":"b","versioned":true,"stage":"ADOPTING","startedMillis":1,"askedMillis":2,"notesWrites":true}""");
         assertStoredAs(
                 new AdoptionProgress(
                         new AdoptionProgress.Pass(
@@ -47,6 +50,12 @@ class ReplicationFormatTest {
                 """
                 {"current":{"askedMillis":1,"copying":true,"key":"p","version":2,\
                 "counts":{"versions":3,"bytes":4,"superseded":5,"copiedVersions":6,"copiedBytes":7},"failed":%s,"millis":8},"last":null,"listed":true}""".formatted(FAILED));
+    }
+
+    @Test
+    void theNotesOfAWriteBack() {
+        assertThat(SourceEntry.writtenVersion("k", 7).name()).isEqualTo("written version 7");
+        assertThat(SourceEntry.writtenSize("k", 8).name()).isEqualTo("written size 8");
     }
 
     @Test

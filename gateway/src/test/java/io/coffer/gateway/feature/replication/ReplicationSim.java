@@ -23,9 +23,11 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -65,6 +67,8 @@ final class ReplicationSim {
         REFUSED
     }
 
+    private record Direction(SimulatedSite from, SimulatedSite to) {}
+
     private static final class Run implements AutoCloseable {
         private final Random random;
         private final ManualTime time = new ManualTime(1_800_000_000_000L);
@@ -77,9 +81,15 @@ final class ReplicationSim {
         /** The content of each acknowledged version. */
         private final Map<String, String> written = new HashMap<>();
 
+        /** The versions that a site has made or resynchronised, and has not reported as sent since. No others may appear at the destination. */
+        private final Map<Direction, Set<String>> owed = new HashMap<>();
+
+        /** The versions that each site has had at any time. */
+        private final Map<SimulatedSite, Set<String>> had = new HashMap<>();
+
         Run(Random random, boolean splits) throws RequestException {
             this.random = random;
-            attacks = random.nextInt(3) == 0;
+            attacks = random.nextBoolean();
             int count = 2 + random.nextInt(2);
             for (int i = 0; i < count; i++) {
                 sites.add(new SimulatedSite(
@@ -117,28 +127,56 @@ final class ReplicationSim {
                                 random.nextInt(3) * 20,
                                 random.nextInt(4) == 0 ? random.nextInt(30) : -1);
                     case 5 -> time.advance(Duration.ofSeconds(random.nextInt(120)));
-                    case 6 -> site.resync(any(others(site)));
+                    case 6 -> resync(site, any(others(site)));
                     case 7 -> site.limitLog(random.nextBoolean());
-                    default -> change(site, "key" + random.nextInt(KEYS), "content " + step);
-                }
-            }
-            if (attacks) {
-                for (SimulatedSite site : sites) {
-                    for (SimulatedSite other : others(site)) {
-                        site.resync(other);
+                    default -> {
+                        change(site, "key" + random.nextInt(KEYS), "content " + step);
+                        Set<String> present = site.versions().keySet();
+                        Set<String> made = new HashSet<>(present);
+                        made.removeAll(had(site));
+                        had(site).addAll(made);
+                        for (SimulatedSite other : others(site)) {
+                            owed(site, other).addAll(made);
+                            owed(site, other).retainAll(present);
+                        }
                     }
                 }
             }
             sites.forEach(site -> site.intercept(Interceptor.NONE));
             settle();
+            assertThat(owed.values()).as("the versions that were never sent").allMatch(Set::isEmpty);
+            if (attacks) {
+                for (SimulatedSite site : sites) {
+                    for (SimulatedSite other : others(site)) {
+                        resync(site, other);
+                    }
+                }
+                settle();
+            }
             requireEqualSites();
+        }
+
+        private Set<String> owed(SimulatedSite from, SimulatedSite to) {
+            return owed.computeIfAbsent(new Direction(from, to), _ -> new HashSet<>());
+        }
+
+        private Set<String> had(SimulatedSite site) {
+            return had.computeIfAbsent(site, _ -> new HashSet<>());
+        }
+
+        /** The pauses separate the versions that it covers from later ones. */
+        private void resync(SimulatedSite site, SimulatedSite to) throws RequestException {
+            time.advance(Duration.ofSeconds(1));
+            site.resync(to);
+            time.advance(Duration.ofSeconds(1));
+            owed(site, to).addAll(site.versions().keySet());
         }
 
         private void change(SimulatedSite site, String key, String content) throws IOException, RequestException {
             List<ObjectVersion> versions = site.versions().values().stream()
                     .filter(one -> !one.deleteMarker())
                     .toList();
-            int kind = random.nextInt(attacks ? 10 : 7);
+            int kind = random.nextInt(attacks ? 12 : 7);
             if (kind < 2 || versions.isEmpty()) {
                 assertThat(written.put(key + " " + site.put(key, content), content))
                         .as("an id is given once")
@@ -173,7 +211,7 @@ final class ReplicationSim {
         }
 
         /**
-         * Lets a site work for one destination, and checks that no site loses a version or a lock by that.
+         * Lets a site work for one destination, and checks that no site loses a version or a lock by that, or gets a deleted version back.
          *
          * @param life the number of steps after which the sender dies; negative for never
          */
@@ -192,6 +230,16 @@ final class ReplicationSim {
                         .as("%s had %s, and has %s", name, was, is)
                         .isTrue();
             });
+            Set<String> due = owed(site, to);
+            assertThat(after.keySet())
+                    .as("%s gets only versions that are owed to it", to.bucket().name())
+                    .allMatch(name -> before.containsKey(name) || due.contains(name));
+            had(to).addAll(after.keySet());
+            Set<String> outstanding = site.outstanding(to);
+            assertThat(due)
+                    .as("a version counts as sent only if it has arrived")
+                    .allMatch(name -> outstanding.contains(name) || had(to).contains(name));
+            due.retainAll(outstanding);
         }
 
         private Peer faulty(Peer peer, long seed, int percent) {

@@ -77,6 +77,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +111,6 @@ final class SimulatedSite implements AutoCloseable {
         Random random = new Random(seed);
         metadata = new MetadataService(groups, clock, () -> random, Duration.ofSeconds(10));
         groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
-
         groups.tell(GROUP, new RaiseGroupVersion(KnownVersions.DISK_FAULTS));
         // Each site has other bucket ids, as the identities of real clusters differ.
         for (int i = name.charAt(name.length() - 1); i > '0'; i--) {
@@ -260,6 +260,17 @@ final class SimulatedSite implements AutoCloseable {
 
     List<DestinationStatus> statuses() throws RefusedException, RequestException {
         return replications.status(bucket());
+    }
+
+    /** The versions that this site would report as pending or failed for a destination, as {@link #versions} names them. */
+    Set<String> outstanding(SimulatedSite to) throws RequestException {
+        ReplicationDestination destination = replications.of(bucket()).destinations().stream()
+                .filter(one -> one.bucket().equals(to.address()))
+                .findFirst()
+                .orElseThrow();
+        Map<String, ObjectVersion> versions = versions();
+        versions.values().removeIf(version -> !destination.isOutstanding(version, false));
+        return versions.keySet();
     }
 
     /** Returns the sequence of the new version. */

@@ -191,12 +191,13 @@ class SplitReplicationTest {
                                 null,
                                 ObjectAttributes.EMPTY,
                                 0,
-                                provenance));
+                                provenance),
+                        false);
     }
 
     @Test
     void theLastPassOfAnAdoptionWaitsForAllPartitionsAndRunsInTheFirst() throws Exception {
-        Adoption adoption = new Adoption("remote", "old", true, Adoption.Stage.ADOPTING, 1, 1);
+        Adoption adoption = new Adoption("remote", "old", true, Adoption.Stage.ADOPTING, 1, 1, true);
         ByteBuffer definition = ByteBuffer.wrap(JsonMapper.shared().writeValueAsBytes(adoption));
         source.site()
                 .subscriptions()

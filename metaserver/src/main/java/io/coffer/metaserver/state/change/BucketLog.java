@@ -92,6 +92,14 @@ public final class BucketLog {
         return new BucketLog(rows, bucket).cursors.containsKey(consumer);
     }
 
+    /** The number of a bucket's consumers whose names begin with a prefix. */
+    public static long countConsumers(Reader rows, BucketId bucket, String prefix) {
+        return new BucketLog(rows, bucket)
+                .cursors.keySet().stream()
+                        .filter(name -> name.startsWith(prefix))
+                        .count();
+    }
+
     /** The sequence of a new version of the bucket, from {@code least} on. In a {@link Subscription#lane}, no sequence is given out twice. */
     public static long nextVersion(Transaction tx, BucketId bucket, long least) {
         ChangeMessages.ChangeLogRow log = tx.get(ChangeRows.LOGS, ChangeRows.log(bucket));

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.object;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.change.ObjectChange;
@@ -8,7 +9,10 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.metaserver.state.bucket.PartitionScope;
+import io.coffer.metaserver.state.change.BucketLog;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import java.util.Comparator;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -47,19 +51,31 @@ final class ReplicaMerge {
                                 newTags ? told.tags() : was.tags(),
                                 newHold ? told.hold() : was.hold(),
                                 newAcl ? told.acl() : was.acl())));
-        // A MinIO tells only this cluster, which has to send the change on. Another Coffer tells each site itself.
-        if (given.provenance().source() == Provenance.Source.MINIO && !merged.equals(ours)) {
+        boolean relays = !after.equals(own) && relays(scope);
+        // A MinIO tells only this cluster, which has to send the change on.
+        if (relays || (given.provenance().source() == Provenance.Source.MINIO && !merged.equals(ours))) {
             after = after.withProvenance(after.provenance().revised());
         }
-        if (!merged.tags().equals(ours.tags())) {
+        if (!merged.tags().equals(ours.tags()) || (relays && newTags)) {
             versions.replace(
                     after, merged.tags().isEmpty() ? ObjectChange.Kind.TAGS_DELETED : ObjectChange.Kind.TAGS_SET);
         } else if (!merged.equals(ours)) {
             versions.replace(
                     after, merged.lock().equals(ours.lock()) ? ObjectChange.Kind.ACL_SET : ObjectChange.Kind.LOCK_SET);
+        } else if (relays) {
+            versions.replace(after, newAcl ? ObjectChange.Kind.ACL_SET : ObjectChange.Kind.LOCK_SET);
         } else if (!after.equals(own)) {
             versions.store(after);
         }
+    }
+
+    /**
+     * Whether the bucket passes on the changes that it merges. A change creates no version, so a third site misses one that reaches it before the
+     * version does. Only merges with an effect are passed on, so the traffic ends.
+     */
+    private static boolean relays(PartitionScope scope) {
+        return ClusterVersionRules.hasReached(scope.tx(), KnownVersions.EVENT_HOLDS)
+                && BucketLog.countConsumers(scope.tx(), scope.bucket(), ReplicationDestination.CONSUMER_PREFIX) > 1;
     }
 
     /** Two sites may stamp their changes alike. The text of the values then decides, so that both choose the same. */

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.object;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Refusal;
@@ -22,6 +23,7 @@ import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.bucket.Revisits;
 import io.coffer.metaserver.state.change.BucketLog;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.Keys;
@@ -45,7 +47,7 @@ public final class ReplicaRules {
     private static final long MICROS_PER_MILLI = 1000;
     private static final int MAX_BATCH = 1000;
 
-    /** By bucket and entry of an adopted store: the sequence of its version, or {@link FindSeen.Seen#SKIPPED}. */
+    /** By bucket and entry of an adopted store: the sequence of its version, or a constant of {@link FindSeen.Seen}. */
     private static final Table<Long> SEEN = new Table<>(Family.RECLAIM, ScalarRows.NUMBER);
 
     private static final byte SEEN_PART = 0x20;
@@ -90,8 +92,12 @@ public final class ReplicaRules {
                 throw new RefusedException(Refusal.NO_SUCH_ENTITY, "adoption");
             }
             byte[] row = seen(scope.bucket(), SourceEntry.of(given));
-            if (scope.tx().get(SEEN, row) == null) {
-                scope.tx().put(SEEN, row, adopt(scope, versions, c));
+            Long seen = scope.tx().get(SEEN, row);
+            if (seen == null || (c.overrules() && seen == FindSeen.Seen.SKIPPED)) {
+                long outcome = adopt(scope, versions, c);
+                if (outcome != FindSeen.Seen.UNSEEN) {
+                    scope.tx().put(SEEN, row, outcome);
+                }
             }
             return;
         }
@@ -173,9 +179,16 @@ public final class ReplicaRules {
         }
         StoredVersion replaced = given.nullVersion() ? versions.find(VersionSelector.NULL) : null;
         if (replaced != null) {
-            if (replaced.provenance().source() != Provenance.Source.ADOPTION
-                    || replaced.sequence() > given.version().sequence()) {
-                return FindSeen.Seen.SKIPPED;
+            boolean tellsCause = ClusterVersionRules.hasReached(scope.tx(), KnownVersions.EVENT_HOLDS);
+            if (replaced.provenance().source() != Provenance.Source.ADOPTION) {
+                return tellsCause ? FindSeen.Seen.REPLACED : FindSeen.Seen.SKIPPED;
+            }
+            if (c.overrules()) {
+                // No client has deleted that one, so it must not count as seen if the old store still has it.
+                forget(scope, given.key(), replaced);
+            } else if (replaced.sequence() > given.version().sequence()) {
+                // The listing is stale, or the old store dates an upload by its start. The proof decides.
+                return tellsCause ? FindSeen.Seen.UNSEEN : FindSeen.Seen.SKIPPED;
             }
             dropping(scope, given.key()).remove(replaced, false);
         } else if (!given.nullVersion() && scope.partition().settings().versioning() == Versioning.UNVERSIONED) {
@@ -260,14 +273,17 @@ public final class ReplicaRules {
         StoredVersion version = versions.find(new VersionSelector.Exact(c.version()));
         if (version != null && version.provenance().absent()) {
             versions.remove(version.withAttributes(version.attributes().withLock(VersionLock.NONE)), false);
-            scope.tx()
-                    .delete(
-                            SEEN,
-                            seen(
-                                    scope.bucket(),
-                                    new SourceEntry(
-                                            c.key(), version.provenance().foreignId())));
+            forget(scope, c.key(), version);
         }
+    }
+
+    private static void forget(PartitionScope scope, String key, StoredVersion adopted) {
+        scope.tx()
+                .delete(
+                        SEEN,
+                        seen(
+                                scope.bucket(),
+                                new SourceEntry(key, adopted.provenance().foreignId())));
     }
 
     /** These removals follow the old store, so they must not be written back to it as those of a client are. */

@@ -1,5 +1,8 @@
 package io.coffer.gateway.feature.replication.adopt;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.coffer.common.metadata.change.Subscription;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.SourceEntry;
@@ -14,9 +17,18 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param versioned whether the old bucket has or had versioning
  * @param askedMillis the time from which an operator wants a new pass
+ * @param notesWrites whether every gateway notes each write-back before it begins, as all do from cluster version 7 on
  */
 public record Adoption(
-        String remote, String bucket, boolean versioned, Stage stage, long startedMillis, long askedMillis) {
+        String remote,
+        String bucket,
+        boolean versioned,
+        Stage stage,
+        long startedMillis,
+        long askedMillis,
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean notesWrites) {
     /** The consumer after the first stage. The metadata take no more versions of the old store once it has replaced the first. */
     static final String ENDING_CONSUMER = SourceEntry.CONSUMER + "-end";
 
@@ -44,7 +56,7 @@ public record Adoption(
     }
 
     Adoption with(Stage next, long nextAskedMillis) {
-        return new Adoption(remote, bucket, versioned, next, startedMillis, nextAskedMillis);
+        return new Adoption(remote, bucket, versioned, next, startedMillis, nextAskedMillis, notesWrites);
     }
 
     Subscription subscription() {

@@ -1,16 +1,12 @@
 package io.coffer.gateway.feature.replication.adopt;
 
-import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.change.ChangeCursor;
 import io.coffer.common.metadata.object.ObjectVersion;
-import io.coffer.common.metadata.object.VersionSelector;
-import io.coffer.common.metadata.replica.FindSeen;
 import io.coffer.common.metadata.replica.SourceEntry;
-import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.replication.link.Site;
 import io.coffer.gateway.feature.replication.transfer.Attempts;
@@ -162,37 +158,12 @@ final class AdoptionTurn {
         pass = page.last() == null ? pass.at(true, "", 0) : pass.at(false, page.last(), 0);
     }
 
-    /** Makes sure that a version of the old bucket is known, and has the same size and ETag here. */
-    private AdoptionProgress.Counts learn(OldBucket old, OldListing.Listed listed, @Nullable Long seen)
+    private static AdoptionProgress.Counts learn(OldBucket old, OldListing.Listed listed, @Nullable Long seen)
             throws IOException, RequestException {
-        Long sequence = seen;
-        if (sequence == null) {
+        if (seen == null) {
             old.learn(listed);
-            sequence = old.seen(List.of(List.of(listed))).get(listed.entry());
         }
-        if (sequence == null) {
-            if (old.versionsOf(listed.entry().key()).stream()
-                    .anyMatch(one -> one.entry().equals(listed.entry()))) {
-                throw new RequestException(
-                        RequestError.NO_SUCH_VERSION, "The old store lists the version, but does not show it.");
-            }
-            return AdoptionProgress.Counts.NONE;
-        }
-        ObjectVersion here = sequence == FindSeen.Seen.SKIPPED
-                ? null
-                : site.objects()
-                        .versions()
-                        .find(bucket, listed.entry().key(), new VersionSelector.Exact(new VersionId(sequence)));
-        if (here == null) {
-            return new AdoptionProgress.Counts(0, 0, 1, 0, 0);
-        }
-        if (here.size() != listed.size()
-                || !here.etag().equals(listed.etag())
-                || here.deleteMarker() != listed.marker()) {
-            throw new RequestException(
-                    RequestError.INVALID_REQUEST, "The old store now has another size or ETag for this version.");
-        }
-        return new AdoptionProgress.Counts(1, here.size(), 0, 0, 0);
+        return new Proof(old, listed).account(seen == null ? old.seen(listed.entry()) : seen);
     }
 
     /** Returns whether there are more pages. */

@@ -142,7 +142,8 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
                 versioning != Versioning.UNVERSIONED,
                 Adoption.Stage.ADOPTING,
                 now,
-                now);
+                now,
+                site.metadata().hasReached(KnownVersions.EVENT_HOLDS));
         new OldBucket(site, bucket, adoption, old).check();
         require(
                 !writeBack || versioning == Versioning.ENABLED || bucket.versioning() != Versioning.ENABLED,

@@ -6,6 +6,7 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.replica.FindSeen;
 import io.coffer.common.metadata.replica.SourceEntry;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -26,11 +27,13 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 
 /** The bucket of another store that one bucket adopts. Thread-safe; blocks. */
 record OldBucket(Site site, Bucket bucket, Adoption adoption, ForeignBucket foreign) {
     private static final Pattern PARTS = Pattern.compile(".*-([1-9][0-9]{0,3}|10000)");
+    private static final Pattern ORIGIN = Pattern.compile("(.+):([0-9]{1,18})");
     private static final Pattern RANGE = Pattern.compile("bytes ([0-9]{1,18})-([0-9]{1,18})/.*");
 
     static OldBucket of(Site site, Bucket bucket, Adoption adoption) throws RemoteException, RequestException {
@@ -62,22 +65,78 @@ record OldBucket(Site site, Bucket bucket, Adoption adoption, ForeignBucket fore
                                 .toList());
     }
 
-    /** Stores a version with its metadata, and without its bytes. One that was replaced since it was listed is left to the next listing. */
+    /** The value of one entry or note in {@link FindSeen.Seen}; null if it is unseen. */
+    @Nullable
+    Long seen(SourceEntry entry) throws RequestException {
+        return site.objects().replicas().seen(bucket, List.of(entry)).get(entry);
+    }
+
+    /** The headers of a listed object; null if it was deleted or replaced since. */
+    @Nullable
+    HeadObjectResponse head(OldListing.Listed listed) throws RemoteException {
+        HeadObjectResponse head =
+                foreign.head(listed.entry().key(), listed.entry().versionId());
+        return head == null
+                        || (listed.isNull()
+                                && !ForeignBucket.unquoted(head.eTag()).equals(listed.etag()))
+                ? null
+                : head;
+    }
+
+    /** The sequence of the version of this bucket that an object names as its origin; 0 for none. */
+    long originOf(HeadObjectResponse head) throws RequestException {
+        Matcher origin = ORIGIN.matcher(head.metadata().getOrDefault(ForeignBucket.ORIGIN, ""));
+        return origin.matches() && origin.group(1).equals(site.identityOf(bucket))
+                ? Long.parseLong(origin.group(2))
+                : 0;
+    }
+
+    /** Whether a sequence is later than the start of the adoption, when the bucket was empty. */
+    boolean isSinceStart(long sequence) {
+        return TimeUnit.MICROSECONDS.toMillis(sequence) >= adoption.startedMillis();
+    }
+
+    /** Adopts a version unless it seems to be written back. One that was replaced since it was listed is left to the next listing. */
     void learn(OldListing.Listed listed) throws IOException, RequestException {
-        SourceEntry entry = listed.entry();
-        ObjectAttributes attributes = ObjectAttributes.EMPTY;
-        if (!listed.marker()) {
-            HeadObjectResponse head = foreign.head(entry.key(), entry.versionId());
-            if (head == null
-                    || (listed.isNull() && !ForeignBucket.unquoted(head.eTag()).equals(listed.etag()))) {
-                return;
-            }
-            if (head.metadata().getOrDefault(ForeignBucket.ORIGIN, "").startsWith(site.identityOf(bucket) + ":")) {
-                site.objects().replicas().note(bucket, List.of(), List.of(entry));
-                return;
-            }
-            attributes = site.objects().replicas().storable(attributes(entry, head));
+        if (listed.marker()) {
+            adopt(listed, null, false);
+            return;
         }
+        HeadObjectResponse head = head(listed);
+        if (head != null && seemsWrittenBack(listed, head)) {
+            site.objects().replicas().note(bucket, List.of(), List.of(listed.entry()));
+        } else if (head != null) {
+            adopt(listed, head, false);
+        }
+    }
+
+    /**
+     * Whether an object seems to be a copy that this adoption has made, and not an earlier one or a replication. In doubt it does, because the
+     * {@link Proof} finds an object that was skipped wrongly, whereas a copy that is adopted may bring a deleted object back.
+     */
+    private boolean seemsWrittenBack(OldListing.Listed listed, HeadObjectResponse head) throws RequestException {
+        String key = listed.entry().key();
+        long origin = originOf(head);
+        if (origin != 0) {
+            return isSinceStart(origin) || seen(SourceEntry.writtenVersion(key, origin)) != null;
+        }
+        // A copy lacks its origin if its own metadata leave no room for it.
+        return ForeignBucket.sizeOf(head.metadata()) > UserMetadata.MAX_BYTES / 2
+                && seen(SourceEntry.writtenSize(key, listed.size())) != null;
+    }
+
+    /**
+     * Stores a version with its metadata, and without its bytes.
+     *
+     * @param head null for a delete marker
+     * @param overrules whether it is stored although it was skipped
+     */
+    void adopt(OldListing.Listed listed, @Nullable HeadObjectResponse head, boolean overrules)
+            throws IOException, RequestException {
+        SourceEntry entry = listed.entry();
+        ObjectAttributes attributes = head == null
+                ? ObjectAttributes.EMPTY
+                : site.objects().replicas().storable(attributes(entry, head));
         Matcher parts = PARTS.matcher(listed.etag());
         Provenance provenance =
                 Provenance.of(Provenance.Source.ADOPTION, entry.name()).withAbsent(!listed.marker());
@@ -98,7 +157,7 @@ record OldBucket(Site site, Bucket bucket, Adoption adoption, ForeignBucket fore
                 provenance);
         Keys.check(entry.key());
         ReplicaChecks.requireWellFormed(version);
-        site.objects().replicas().adopt(bucket, version);
+        site.objects().replicas().adopt(bucket, version, overrules);
     }
 
     private ObjectAttributes attributes(SourceEntry entry, HeadObjectResponse head)

@@ -102,7 +102,12 @@ public record CofferLink(Site site, Bucket bucket, ReplicationDestination destin
     public List<ReplicaCommand.VersionReceipt> send(ObjectVersion version, Pace pace)
             throws IOException, RequestException {
         ReplicaRequest head = head(version);
-        if (version.parts() > 0 || version.size() > Piece.BYTES) {
+        if (!destination.isOwed(version)) {
+            // An offer would create a delete marker, which has no attributes to change.
+            if (!version.deleteMarker()) {
+                call(head, 0, InputStream::nullInputStream, pace);
+            }
+        } else if (version.parts() > 0 || version.size() > Piece.BYTES) {
             sendParts(version, head, pace);
         } else {
             boolean isNew = version.provenance().source() != Provenance.Source.COFFER
@@ -113,7 +118,7 @@ public record CofferLink(Site site, Bucket bucket, ReplicationDestination destin
                 sendRange(version, head.toBuilder().setStep(ReplicaRequest.Step.WHOLE), 0, version.size(), pace);
             }
         }
-        return List.of(destination.receiptFor(version, false, null, ""));
+        return List.of(destination.receiptFor(version, null, ""));
     }
 
     /** The storage class belongs to a site, so a replica has that of its rule. */

@@ -9,6 +9,7 @@ import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.VersionIds;
+import io.coffer.gateway.feature.replication.transfer.Attempts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -135,9 +136,7 @@ public final class Comparison {
             for (long offset = resumes ? position().offset() : 0;
                     offset < version.size() && found.isEmpty();
                     offset += RANGE_BYTES) {
-                found = isEqual(version, copy, offset, Math.min(RANGE_BYTES, version.size() - offset))
-                        ? ""
-                        : "its bytes differ";
+                found = ofBytes(version, copy, offset, Math.min(RANGE_BYTES, version.size() - offset));
                 if (found.isEmpty() && isOver() && offset + RANGE_BYTES < version.size()) {
                     position = new Position(version.key(), version.version().sequence() + 1, offset + RANGE_BYTES);
                     return false;
@@ -162,6 +161,19 @@ public final class Comparison {
     private void add(Kind kind, ObjectVersion version, String detail) {
         findings.add(
                 new Finding(kind, version.key(), VersionIds.text(version.version(), version.nullVersion()), detail));
+    }
+
+    /** The difference in a range; empty for none. Damage at either side is a finding, so that the other versions are still compared. */
+    private String ofBytes(ObjectVersion version, Copy copy, long offset, long length)
+            throws IOException, RequestException {
+        List<Boolean> isEqual = new ArrayList<>();
+        String cause = Attempts.causeOfFailure(
+                () -> isEqual.add(isEqual(version, copy, offset, length)),
+                () -> Link.to(site, bucket, destination).check());
+        if (!cause.isEmpty()) {
+            return "its bytes cannot be compared: " + cause;
+        }
+        return isEqual.getFirst() ? "" : "its bytes differ";
     }
 
     private boolean isEqual(ObjectVersion version, Copy copy, long offset, long length)

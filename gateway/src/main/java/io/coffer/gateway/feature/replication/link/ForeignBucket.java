@@ -6,6 +6,7 @@ import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.header.LockHeaders;
+import io.coffer.gateway.core.header.UserMetadata;
 import io.coffer.gateway.store.remote.RemoteClient;
 import io.coffer.gateway.store.remote.RemoteException;
 import java.io.FilterInputStream;
@@ -31,6 +32,15 @@ public record ForeignBucket(RemoteClient client, String name) {
 
     public static @Nullable String orNull(String versionId) {
         return versionId.isEmpty() ? null : versionId;
+    }
+
+    /** The size of encoded user metadata, as the strictest stores count it. */
+    public static int sizeOf(Map<String, String> metadata) {
+        return metadata.entrySet().stream()
+                .mapToInt(one -> UserMetadata.PREFIX.length()
+                        + one.getKey().length()
+                        + one.getValue().length())
+                .sum();
     }
 
     /** Null if there is no such object. */

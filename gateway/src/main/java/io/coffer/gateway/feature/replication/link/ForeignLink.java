@@ -59,6 +59,9 @@ public record ForeignLink(Site site, Bucket bucket, ReplicationDestination desti
             }
             return List.of();
         }
+        if (!destination.isOwed(version)) {
+            return List.of(destination.receiptFor(version, copy, ""));
+        }
         Order order = order(version);
         List<Sent> unnoted = new ArrayList<>();
         RemoteException failure = null;
@@ -99,11 +102,11 @@ public record ForeignLink(Site site, Bucket bucket, ReplicationDestination desti
 
     /**
      * @param missing the versions of a key without a copy, oldest first
-     * @param covered the newest version with a copy if it is newer than a missing one; it is sent again, so that it stays the current one
+     * @param covered the newest version whose copy still exists, if it is newer than a missing one; it is sent again, so that it stays the current one
      */
     private record Order(List<VersionId> missing, @Nullable ObjectVersion covered) {}
 
-    private Order order(ObjectVersion wanted) throws RequestException {
+    private Order order(ObjectVersion wanted) throws IOException, RequestException {
         List<VersionId> missing = new ArrayList<>();
         ObjectVersion covered = null;
         List<ObjectVersion> page = site.objects().versions().list(bucket, wanted.key(), "", 0, FIRST_PAGE);
@@ -113,6 +116,7 @@ public record ForeignLink(Site site, Bucket bucket, ReplicationDestination desti
                 Provenance.Receipt receipt = destination.receipt(version);
                 boolean copied = copyOf(version) != null
                         && (receipt == null
+                                || receipt.failed()
                                 || receipt.generation()
                                         == destination.generation().millis());
                 if (!version.key().equals(wanted.key()) || (copied && newer < 0)) {
@@ -121,10 +125,11 @@ public record ForeignLink(Site site, Bucket bucket, ReplicationDestination desti
                 if (newer == 0
                         || (!copied
                                 && destination.isOutstanding(version, false)
+                                && destination.isOwed(version)
                                 && !CofferLink.isSealed(version)
                                 && (receipt == null || !receipt.failed()))) {
                     missing.add(version.version());
-                } else if (copied && covered == null) {
+                } else if (copied && covered == null && hasCopy(version)) {
                     covered = version;
                 }
             }
@@ -138,6 +143,11 @@ public record ForeignLink(Site site, Bucket bucket, ReplicationDestination desti
                             Comparison.PAGE);
         }
         return new Order(missing.reversed(), covered);
+    }
+
+    private boolean hasCopy(ObjectVersion version) throws RemoteException {
+        String copy = Objects.requireNonNull(copyOf(version));
+        return version.deleteMarker() ? there.hasMarker(version.key(), copy) : there.head(version.key(), copy) != null;
     }
 
     /** Returns the id of the copy. An earlier attempt may have made it without learning that. */
@@ -157,6 +167,18 @@ public record ForeignLink(Site site, Bucket bucket, ReplicationDestination desti
     private String write(ObjectVersion version, Pace pace) throws IOException, RequestException {
         if (version.deleteMarker()) {
             return Objects.requireNonNullElse(delete(version.key()), "");
+        }
+        if (destination.kind() == ReplicationDestination.Kind.WRITE_BACK) {
+            // The notes come first, because the answer may be lost and a client may delete the version meanwhile.
+            site.objects()
+                    .replicas()
+                    .note(
+                            bucket,
+                            List.of(),
+                            List.of(
+                                    SourceEntry.writtenVersion(
+                                            version.key(), version.version().sequence()),
+                                    SourceEntry.writtenSize(version.key(), version.size())));
         }
         ForeignUpload upload = upload(version, pace);
         String copy = upload.run();
@@ -250,7 +272,10 @@ public record ForeignLink(Site site, Bucket bucket, ReplicationDestination desti
                 .replicas()
                 .note(
                         bucket,
-                        List.of(destination.receiptFor(version, !whole, copy, "")),
+                        List.of(
+                                whole
+                                        ? destination.receiptFor(version, copy, "")
+                                        : destination.failureOf(version, copy)),
                         writtenBack ? List.of(new SourceEntry(version.key(), copy)) : List.of());
         return whole;
     }

@@ -100,12 +100,7 @@ record ForeignUpload(
         Map<String, String> metadata = new HashMap<>(attributes.userMetadata());
         metadata.put(ForeignBucket.ORIGIN, origin());
         metadata.replaceAll((_, value) -> UserMetadata.encode(value));
-        if (metadata.entrySet().stream()
-                        .mapToInt(one -> UserMetadata.PREFIX.length()
-                                + one.getKey().length()
-                                + one.getValue().length())
-                        .sum()
-                > UserMetadata.MAX_BYTES) {
+        if (ForeignBucket.sizeOf(metadata) > UserMetadata.MAX_BYTES) {
             metadata.remove(ForeignBucket.ORIGIN);
         }
         metadata.forEach((name, value) -> headers.put(UserMetadata.PREFIX + name, value));
@@ -168,9 +163,7 @@ record ForeignUpload(
                             .contentType(type)
                             .overrideConfiguration(described)))
                     .uploadId();
-            site.objects()
-                    .replicas()
-                    .note(bucket, List.of(destination.receiptFor(version, false, null, upload)), List.of());
+            site.objects().replicas().note(bucket, List.of(destination.receiptFor(version, null, upload)), List.of());
             arrived = Map.of();
         }
         List<CompletedPart> parts = new ArrayList<>();

@@ -19,7 +19,8 @@ public interface Link {
     Facts check() throws IOException, RequestException;
 
     /**
-     * Makes the destination have a version as it is now. A repetition changes nothing there.
+     * Gives the destination the present attributes of a version, and creates the version there only if it is {@linkplain ReplicationDestination#isOwed owed}.
+     * A repetition changes nothing there.
      *
      * @return the receipts that the caller has to store
      */
