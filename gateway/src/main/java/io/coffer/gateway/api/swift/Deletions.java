@@ -40,6 +40,9 @@ final class Deletions {
         int deleted;
         int missing;
         int status = 200;
+
+        /** The status of the first deletion that has failed; 200 if none has. */
+        int firstFailure = 200;
     }
 
     Deletions(ContainerNames names, ContainerOperations containers, ObjectWrites objects, StaticManifests manifests) {
@@ -73,10 +76,13 @@ final class Deletions {
         }
         Report report = new Report();
         delete(call, account, targets, report);
-        send(call, report);
+        send(call, 200, report);
     }
 
-    /** The manifest stays if a segment does, so that the client can try again. */
+    /**
+     * The manifest stays if a segment does, so that the client can try again. A failure is in the status too, because clients do not read
+     * the report of this request.
+     */
     void withSegments(Call call, Account account, Address address) throws RequestException {
         Bucket bucket = names.require(call, account, address.container(), false);
         ObjectVersion version =
@@ -92,7 +98,7 @@ final class Deletions {
         if (report.errors.isEmpty()) {
             delete(call, account, List.of(address), report);
         }
-        send(call, report);
+        send(call, report.firstFailure, report);
     }
 
     private void delete(Call call, Account account, Collection<Address> targets, Report report) {
@@ -113,6 +119,7 @@ final class Deletions {
                     report.missing++;
                 } else {
                     String name = "/" + target.container() + (target.object().isEmpty() ? "" : "/" + target.object());
+                    report.firstFailure = report.errors.isEmpty() ? status : report.firstFailure;
                     report.errors.addArray().add(UriEncoding.path(name)).add(Failures.line(status));
                     report.status = Math.max(report.status, status >= 500 ? 502 : 400);
                 }
@@ -120,7 +127,7 @@ final class Deletions {
         }
     }
 
-    private static void send(Call call, Report report) {
+    private static void send(Call call, int status, Report report) {
         ObjectNode fields = JsonNodeFactory.instance
                 .objectNode()
                 .put("Number Deleted", report.deleted)
@@ -129,7 +136,7 @@ final class Deletions {
                 .put("Response Status", Failures.line(report.status));
         Listing.Format format = Listing.Format.of(call);
         call.reply(
-                200,
+                status,
                 Headers.of("Content-Type", format.contentType()),
                 switch (format) {
                     case JSON -> fields.set("Errors", report.errors).toString();

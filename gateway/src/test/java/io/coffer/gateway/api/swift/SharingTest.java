@@ -141,6 +141,17 @@ class SharingTest extends SwiftFixture {
     }
 
     @Test
+    void aRefusedDeletionOfSegmentsIsInTheStatus() throws Exception {
+        Sender limited = signIn(s3.account, ONLY_BOX);
+
+        assertThat(limited.expect(403, "DELETE", "/box/static?multipart-manifest=delete", "")
+                        .text())
+                .contains("/parts/big/1, 403 Forbidden");
+
+        assertThat(team.get("/box/static")).isEqualTo("abcdefg");
+    }
+
+    @Test
     void segmentsAreReadWithTheRightsOfTheReader() {
         team.expect(204, "POST", "/box", "", "X-Container-Read", ".r:*");
         assertThat(visitor.get("/box/plain")).isEqualTo("plain");
