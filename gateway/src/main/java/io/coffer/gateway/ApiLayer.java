@@ -98,7 +98,11 @@ final class ApiLayer {
         bridge = new S3Bridge(s3);
         swift = swift();
         sftp = new SftpServer.Parts(
-                bridge, new SftpLogins(access.identities, access.federation, parts.clock()), ids, access.audit);
+                bridge,
+                new SftpLogins(access.identities, access.federation, parts.clock()),
+                store.objects.replacements(),
+                ids,
+                access.audit);
         serving = serving();
         DeliveryHost delivery = delivery();
         FrontEnd challenges = new AcmeChallenges(features.acme);

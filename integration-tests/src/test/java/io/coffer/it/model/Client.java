@@ -338,10 +338,12 @@ final class Client implements AutoCloseable {
     private void sftpPut() {
         writable(_ -> true).ifPresent(key -> {
             Version version = plainVersion(Content.any(random), "");
+            byte[] bytes = version.body().bytes();
+            boolean breaks = bytes.length % 2 == 1;
             answers.write(
                     key,
                     new Change().add(key, version),
-                    () -> sftp.write(key, version.body().bytes(), OpenMode.Truncate));
+                    () -> breaks ? sftp.writeOverBrokenLine(key, bytes) : sftp.write(key, bytes, OpenMode.Truncate));
         });
     }
 

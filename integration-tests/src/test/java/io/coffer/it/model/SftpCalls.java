@@ -4,6 +4,7 @@ import io.coffer.it.StoreProcess;
 import io.coffer.it.store.RawResponse;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,8 @@ import org.apache.sshd.sftp.common.SftpException;
 
 /** The SFTP sessions of one client, with their results as HTTP statuses. SFTP names few causes, so most failures have an unknown outcome. */
 final class SftpCalls implements AutoCloseable {
+    private static final int PACKET_BYTES = 30_000;
+
     private final SshClient ssh;
     private final Map<Site, SftpClient> sessions = new HashMap<>();
 
@@ -48,15 +51,50 @@ final class SftpCalls implements AutoCloseable {
             CloseableHandle file = sftp.open(key.path(), OpenMode.Write, OpenMode.Create, mode);
             long start =
                     mode == OpenMode.Append ? key.current().orElseThrow().body().length() : 0;
-            for (int at = 0; at < bytes.length; at += PACKET_BYTES) {
-                sftp.write(file, start + at, bytes, at, Math.min(PACKET_BYTES, bytes.length - at));
-            }
+            send(sftp, file, start, bytes);
             file.close();
             return new byte[0];
         });
     }
 
-    private static final int PACKET_BYTES = 30_000;
+    /** Loses the connection in the middle of a file, and continues at the size that any gateway then tells, as lftp does. */
+    RawResponse writeOverBrokenLine(Key key, byte[] bytes) {
+        RawResponse begun = call(key, sftp -> {
+            CloseableHandle file = sftp.open(key.path(), OpenMode.Write, OpenMode.Create, OpenMode.Truncate);
+            send(sftp, file, 0, Arrays.copyOf(bytes, bytes.length / 2));
+            return new byte[0];
+        });
+        disconnect(key.bucket.site);
+        if (begun.status() != 200) {
+            return begun;
+        }
+        return call(key, sftp -> {
+            int start = (int) Math.min(sizeOf(sftp, key), bytes.length);
+            CloseableHandle file = start == 0
+                    ? sftp.open(key.path(), OpenMode.Write, OpenMode.Create, OpenMode.Truncate)
+                    : sftp.open(key.path(), OpenMode.Write);
+            send(sftp, file, start, Arrays.copyOfRange(bytes, start, bytes.length));
+            file.close();
+            return new byte[0];
+        });
+    }
+
+    private static long sizeOf(SftpClient sftp, Key key) throws IOException {
+        try {
+            return sftp.stat(key.path()).getSize();
+        } catch (SftpException e) {
+            if (e.getStatus() != SftpConstants.SSH_FX_NO_SUCH_FILE) {
+                throw e;
+            }
+            return 0;
+        }
+    }
+
+    private static void send(SftpClient sftp, CloseableHandle file, long start, byte[] bytes) throws IOException {
+        for (int at = 0; at < bytes.length; at += PACKET_BYTES) {
+            sftp.write(file, start + at, bytes, at, Math.min(PACKET_BYTES, bytes.length - at));
+        }
+    }
 
     RawResponse read(Key key) {
         return call(key, sftp -> {
@@ -88,13 +126,17 @@ final class SftpCalls implements AutoCloseable {
             sessions.put(site, sftp);
             return new RawResponse(200, List.of(), call.on(sftp));
         } catch (IOException e) {
-            // Ending the session drops a file that is half written.
-            Optional.ofNullable(sessions.remove(site))
-                    .ifPresent(sftp -> sftp.getSession().close(true));
+            disconnect(site);
             boolean isMissing =
                     e instanceof SftpException refusal && refusal.getStatus() == SftpConstants.SSH_FX_NO_SUCH_FILE;
             return isMissing ? new RawResponse(404, List.of(), new byte[0]) : Site.noAnswer(e);
         }
+    }
+
+    /** Ending the session drops a file that is half written. */
+    private void disconnect(Site site) {
+        Optional.ofNullable(sessions.remove(site))
+                .ifPresent(sftp -> sftp.getSession().close(true));
     }
 
     private SftpClient logIn(Site site) throws IOException {

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -16,8 +18,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.core.sync.RequestBody;
 
-/** OpenSSH's sftp and scp, rclone and restic. */
+/** OpenSSH's sftp and scp, rclone, restic, lftp, curl, paramiko and sshfs. */
 @OwnStore
 @Tag(Suite.COUNTERPARTS)
 class SftpClientsIT {
@@ -31,8 +36,9 @@ class SftpClientsIT {
     @BeforeAll
     static void start() throws Exception {
         assumeTrue(
-                Stream.of("sftp", "rclone", "restic").allMatch(name -> Files.isExecutable(Path.of("/usr/bin", name))),
-                "needs openssh-client, rclone and restic");
+                Stream.of("sftp", "rclone", "restic", "lftp", "curl", "sshfs")
+                        .allMatch(name -> Files.isExecutable(Path.of("/usr/bin", name))),
+                "needs openssh-client, rclone, restic, lftp, curl, sshfs and python3-paramiko");
         store = new SftpStore(directory);
         store.admin("user", "create", "ann");
         store.admin("policy", "attach", "readwrite", "--user", "ann");
@@ -91,6 +97,90 @@ class SftpClientsIT {
 
         assertThat(output).containsPattern("-rw-r--r-- .* 20000000 .* large");
         assertThat(directory.resolve("known")).content().contains("ssh-ed25519");
+    }
+
+    /** lftp comes back by itself, and continues at the size that it is told. It takes a file that is long enough for a finished one. */
+    @ParameterizedTest
+    @CsvSource({"0, false", "1000000, false", "20000000, false", "1000000, true"})
+    void lftpStoresTheWholeFileOverALineThatBreaks(int oldBytes, boolean killed) throws Exception {
+        if (oldBytes > 0) {
+            put("dump", oldBytes);
+        }
+        try (BrokenLine line = new BrokenLine(store.port, 4_000_000, killed ? store::restart : () -> store)) {
+            shell("""
+                    lftp --norc -c "set sftp:connect-program 'ssh -a -x -F config'; set net:reconnect-interval-base 1
+                      open -u ann,none sftp://store:%d; put tree/large -o /%s/dump"
+                    """.formatted(line.port(), bucket));
+            assertThat(line.cut).isCompleted();
+        }
+
+        assertThat(Arrays.mismatch(stored("dump"), Files.readAllBytes(directory.resolve("tree/large"))))
+                .as("the first wrong byte")
+                .isEqualTo(-1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "forbidden, 300000",
+        "beyond the quota, 300000",
+        // The first part fits, and the rest would be sent by the close.
+        "beyond the quota, 7000000"
+    })
+    void clientsThatIgnoreTheCloseReportARefusal(String why, int bytes) throws Exception {
+        assumeTrue(Files.exists(Path.of("/dev/fuse")), "sshfs needs /dev/fuse");
+        put("big/", 0);
+        put("fits/", 0);
+        if (why.equals("forbidden")) {
+            store.root.s3().putBucketPolicy(put -> put.bucket(bucket).policy("""
+                    {"Version":"2012-10-17","Statement":[{"Effect":"Deny","Principal":"*","Action":"s3:PutObject","Resource":"arn:aws:s3:::%s/big/*"}]}
+                    """.formatted(bucket)));
+        } else {
+            store.admin("quota", "set", "--bucket", bucket, "--bytes", Integer.toString(bytes - 1));
+        }
+
+        String output =
+                shell("""
+                head -c %d tree/large > big; echo fits > fits; mkdir -p mount
+                sshfs -F "$PWD/config" -o IdentityFile="$PWD/key",UserKnownHostsFile="$PWD/known" store:/BUCKET mount
+                trap 'fusermount3 -uz mount' EXIT
+                by_curl() { curl -sSk --noproxy '*' --key key --pubkey key.pub -u ann: -T $1 sftp://127.0.0.1:PORT/BUCKET/$1/curl; }
+                by_sshfs() { cp $1 mount/$1/sshfs; }
+                by_paramiko() { /usr/bin/python3 - $1 <<END
+                import paramiko, sys
+                with paramiko.Transport(("127.0.0.1", PORT)) as line:
+                    line.connect(username="ann", pkey=paramiko.Ed25519Key(filename="key"))
+                    with paramiko.SFTPClient.from_transport(line).open("/BUCKET/" + sys.argv[1] + "/paramiko", "wb") as file:
+                        file.write(open(sys.argv[1], "rb").read())
+                END
+                }
+                for file in big fits; do
+                  for client in curl paramiko sshfs; do
+                    if by_$client $file; then echo "$client stores $file"; else echo "$client reports $file"; fi
+                  done
+                done
+                cmp fits mount/fits/sshfs
+                """.formatted(bytes).replace("BUCKET", bucket).replace("PORT", Integer.toString(store.port)));
+
+        for (String client : List.of("curl", "paramiko", "sshfs")) {
+            assertThat(output).contains(client + " reports big", client + " stores fits");
+            assertThat(stored("fits/" + client)).asString().isEqualTo("fits\n");
+        }
+        assertThat(store.root
+                        .s3()
+                        .listObjectsV2(list -> list.bucket(bucket).prefix("big/"))
+                        .contents())
+                .allMatch(object -> object.key().equals("big/"));
+    }
+
+    private void put(String key, int bytes) {
+        store.root.s3().putObject(put -> put.bucket(bucket).key(key), RequestBody.fromBytes(new byte[bytes]));
+    }
+
+    private byte[] stored(String key) {
+        return store.root
+                .s3()
+                .getObjectAsBytes(get -> get.bucket(bucket).key(key))
+                .asByteArrayUnsafe();
     }
 
     @Test

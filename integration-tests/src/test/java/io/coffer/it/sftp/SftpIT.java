@@ -179,25 +179,23 @@ class SftpIT {
         put("report", random(10));
         write(create("report"), random(7 << 20), 0, 7 << 20);
         assertThat(team.s3().listMultipartUploads(list -> list.bucket(bucket)).uploads())
-                .hasSize(1);
+                .hasSize(2);
 
         session.close(true);
 
+        // The record of the replacement stays, as an upload without parts.
         await().atMost(PATIENCE)
                 .until(() -> team.s3()
-                        .listMultipartUploads(list -> list.bucket(bucket))
-                        .uploads()
-                        .isEmpty());
+                                .listMultipartUploads(list -> list.bucket(bucket))
+                                .uploads()
+                                .size()
+                        == 1);
         assertThat(stored("report")).isEqualTo(random(10));
     }
 
     @Test
-    void aFileWithAHoleOrAFailedWriteIsNotStored() throws IOException {
+    void aFileWithAFailedWriteIsNotStored() throws IOException {
         byte[] content = random(3 * PIECE);
-        CloseableHandle holed = create("holed");
-        write(holed, content, PIECE, 2 * PIECE);
-        assertThatThrownBy(holed::close).hasMessageContaining("without holes");
-
         CloseableHandle twice = create("twice");
         write(twice, content, 0, 2 * PIECE);
         assertThatThrownBy(() -> write(twice, content, 0, PIECE)).hasMessageContaining("written once");
@@ -257,9 +255,8 @@ class SftpIT {
             try (OutputStream file = drop.write(bucket + "/in/new")) {
                 file.write(random(100));
             }
-            assertThatThrownBy(() -> drop.write(bucket + "/out/new").close()).hasMessageContaining("Access Denied");
-            assertThatThrownBy(() -> drop.open(bucket + "/in/theirs", OpenMode.Write, OpenMode.Create, OpenMode.Append)
-                            .close())
+            assertThatThrownBy(() -> drop.write(bucket + "/out/new")).hasMessageContaining("Access Denied");
+            assertThatThrownBy(() -> drop.open(bucket + "/in/theirs", OpenMode.Write, OpenMode.Create, OpenMode.Append))
                     .isInstanceOf(IOException.class);
             assertThatThrownBy(() -> drop.open(bucket + "/in/new", OpenMode.Read))
                     .isInstanceOf(IOException.class);
@@ -278,7 +275,7 @@ class SftpIT {
     void quotasAndLocksHold() throws Exception {
         store.admin("quota", "set", "--bucket", bucket, "--bytes", "1000");
         CloseableHandle file = create("large");
-        write(file, random(2000), 0, 2000);
+        assertThatThrownBy(() -> write(file, random(2000), 0, 2000)).hasMessageContaining("quota");
         assertThatThrownBy(file::close).hasMessageContaining("quota");
 
         String locked = team.freshName();

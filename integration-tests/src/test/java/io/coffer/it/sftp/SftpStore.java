@@ -20,14 +20,29 @@ public final class SftpStore implements AutoCloseable {
     /** The variable that switches SFTP on. */
     public static final Map<String, String> ON = Map.of("COFFER_SFTP_ADDRESS", "127.0.0.1:0");
 
-    final StoreProcess process;
+    private final Path data;
+    volatile StoreProcess process;
     final Store root;
     final int port;
 
     SftpStore(Path directory) throws IOException, InterruptedException {
-        process = StoreProcess.start(List.of(directory.resolve("data")), ON);
+        data = directory.resolve("data");
+        process = StoreProcess.start(List.of(data), ON);
         root = new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
         port = portOf(process);
+    }
+
+    /** Kills the store, and starts it again on the same ports. */
+    StoreProcess restart() throws IOException, InterruptedException {
+        process.kill();
+        process = StoreProcess.start(
+                List.of(data),
+                Map.of("COFFER_SFTP_ADDRESS", "127.0.0.1:" + port),
+                "--s3",
+                process.s3().getAuthority(),
+                "--admin",
+                process.admin().getAuthority());
+        return process;
     }
 
     public static int portOf(StoreProcess process) {

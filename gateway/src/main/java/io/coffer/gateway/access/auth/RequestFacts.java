@@ -15,6 +15,7 @@ import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.CopySource;
+import io.coffer.gateway.core.header.UploadCheck;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.policy.ConditionKey;
 import io.coffer.gateway.core.policy.Effort;
@@ -396,13 +397,16 @@ final class RequestFacts implements PolicyFacts {
         return request.write().legalHold();
     }
 
-    /** Applies to writes only. Neither uploading a part nor starting an upload creates an object. */
+    /** Applies to writes only. Neither uploading a part nor starting an upload creates an object, but a check stands for a creation. */
     private @Nullable String createsObject() {
         QueryParameters query = request.query();
         boolean post = request.method().equals("POST");
         if (!post && !request.method().equals("PUT")) {
             return null;
         }
-        return Boolean.toString(query.contains("uploadId") ? post : !query.contains("uploads"));
+        return Boolean.toString(
+                query.contains("uploadId")
+                        ? post
+                        : !query.contains("uploads") || request.headers().contains(UploadCheck.HEADER));
     }
 }

@@ -13,10 +13,11 @@ import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.SdkHttpRequest;
 
 /** Hands the SDK's requests to the pipeline. Each runs on its own virtual thread, because the SDK pulls the body that the pipeline pushes. */
-record BridgeTransport(S3Bridge bridge, Supplier<S3Bridge.Sender> current) implements SdkHttpClient {
+record BridgeTransport(S3Bridge bridge, Supplier<S3Bridge.Caller> current) implements SdkHttpClient {
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
-        S3Bridge.Sender sender = current.get();
+        S3Bridge.Caller caller = current.get();
+        S3Bridge.Sender sender = caller.sender();
         InputStream body = request.contentStreamProvider()
                 .map(content -> content.newStream())
                 .orElseGet(InputStream::nullInputStream);
@@ -26,7 +27,7 @@ record BridgeTransport(S3Bridge bridge, Supplier<S3Bridge.Sender> current) imple
             public HttpExecuteResponse call() throws IOException {
                 Thread.ofVirtual().name("bridge").start(() -> {
                     try (exchange) {
-                        bridge.handle(sender, exchange);
+                        bridge.handle(caller, exchange);
                     }
                 });
                 return exchange.awaitResponse();

@@ -38,7 +38,7 @@ import software.amazon.awssdk.services.s3.model.S3Request;
 
 /** Gives a front end that has authenticated its client the S3 pipeline in that client's name. Nothing passes the network. Thread-safe. */
 public final class S3Bridge {
-    private static final ScopedValue<Sender> SENDER = ScopedValue.newInstance();
+    private static final ScopedValue<Caller> CALLER = ScopedValue.newInstance();
 
     /** This name is never resolved. */
     private static final URI ENDPOINT = URI.create("http://bridge.invalid");
@@ -54,6 +54,9 @@ public final class S3Bridge {
 
     /** A client of another protocol. */
     public record Sender(AuditEvent.Api protocol, ClientInfo peer, Proof proof) {}
+
+    /** @param variation null for S3's own operations */
+    record Caller(Sender sender, @Nullable Variation variation) {}
 
     public S3Bridge(S3Service s3) {
         this.s3 = s3;
@@ -73,25 +76,47 @@ public final class S3Bridge {
 
     /** The same with a part of the caller's own. A refusal is thrown after the exchange has got S3's answer to it. */
     public void handle(Sender sender, Exchange exchange, Variation variation) throws RequestException {
-        HostMatch host =
-                new HostMatch(HostMatch.Kind.S3, null, null, variation.tenant().isEmpty() ? null : variation.tenant());
-        Optional<RequestException> refusal = s3.handleVaried(
-                exchange,
-                (method, target, headers) -> Request.parseAt(host, method, target, headers),
-                new Proven(sender.proof()),
-                sender.protocol(),
-                variation::of);
+        Optional<RequestException> refusal = answer(sender, exchange, variation);
         if (refusal.isPresent()) {
             throw refusal.get();
         }
     }
 
+    void handle(Caller caller, Exchange exchange) {
+        Variation variation = caller.variation();
+        if (variation == null) {
+            handle(caller.sender(), exchange);
+        } else {
+            RequestDeadline.during(() -> answer(caller.sender(), exchange, variation));
+        }
+    }
+
+    private Optional<RequestException> answer(Sender sender, Exchange exchange, Variation variation) {
+        HostMatch host =
+                new HostMatch(HostMatch.Kind.S3, null, null, variation.tenant().isEmpty() ? null : variation.tenant());
+        return s3.handleVaried(
+                exchange,
+                (method, target, headers) -> Request.parseAt(host, method, target, headers),
+                new Proven(sender.proof()),
+                sender.protocol(),
+                variation::of);
+    }
+
     /** Returns the same pipeline behind the SDK's typed interface. The client is cheap, repeats no call, and needs no closing. */
     public S3Client client(Sender sender) {
+        return client(new Caller(sender, null));
+    }
+
+    /** The same with a part of the caller's own in every request. */
+    public S3Client client(Sender sender, Variation variation) {
+        return client(new Caller(sender, variation));
+    }
+
+    private S3Client client(Caller caller) {
         return new DelegatingS3Client(shared()) {
             @Override
             protected <T extends S3Request, R> R invokeOperation(T request, Function<T, R> operation) {
-                return ScopedValue.where(SENDER, sender).call(() -> operation.apply(request));
+                return ScopedValue.where(CALLER, caller).call(() -> operation.apply(request));
             }
 
             @Override
@@ -104,7 +129,7 @@ public final class S3Bridge {
     /** The SDK's classes are loaded only when a front end needs them. */
     private synchronized S3Client shared() {
         if (shared == null) {
-            BridgeTransport transport = new BridgeTransport(this, SENDER::get);
+            BridgeTransport transport = new BridgeTransport(this, CALLER::get);
             S3ClientBuilder builder = S3Clients.builder(
                     transport,
                     ENDPOINT,

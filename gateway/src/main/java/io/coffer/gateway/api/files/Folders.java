@@ -137,7 +137,12 @@ public record Folders(S3Client s3, String bucket) {
     }
 
     public void removeFile(String path) throws FileException {
-        if (require(path).folder()) {
+        removeFile(path, require(path));
+    }
+
+    /** @param entry the one that the caller has just found at the path */
+    public void removeFile(String path, FileEntry entry) throws FileException {
+        if (entry.folder()) {
             throw isFolder();
         }
         delete(path);
@@ -149,7 +154,11 @@ public record Folders(S3Client s3, String bucket) {
      * @param replace whether a file may replace a file, and a folder an empty folder
      */
     public void rename(String from, String to, boolean replace) throws FileException {
-        FileEntry source = require(from);
+        rename(from, require(from), to, replace);
+    }
+
+    /** @param source the entry that the caller has just found at the old path */
+    public void rename(String from, FileEntry source, String to, boolean replace) throws FileException {
         if (from.equals(to)) {
             return;
         }

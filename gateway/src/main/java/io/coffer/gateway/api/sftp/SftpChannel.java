@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class SftpChannel implements Command {
     private static final Logger LOG = LoggerFactory.getLogger(SftpChannel.class);
 
-    private final S3Bridge bridge;
+    private final Target.Login login;
     private final S3Bridge.Sender sender;
     private final RequestPlaces places;
     private final Turns memory;
@@ -33,9 +33,9 @@ final class SftpChannel implements Command {
     private OutputStream out = OutputStream.nullOutputStream();
     private ExitCallback exit = (_, _, _) -> {};
 
-    SftpChannel(S3Bridge bridge, S3Bridge.Sender sender, RequestPlaces places, Turns memory) {
-        this.bridge = bridge;
-        this.sender = sender;
+    SftpChannel(Target.Login login, RequestPlaces places, Turns memory) {
+        this.login = login;
+        this.sender = login.sender();
         this.places = places;
         this.memory = memory;
     }
@@ -79,7 +79,8 @@ final class SftpChannel implements Command {
     private void serve() throws IOException, RequestException {
         Identity identity = sender.proof().check();
         try (RequestPlaces.Place _ = places.take(identity, null);
-                SftpFiles files = new SftpFiles(bridge.client(sender), new Upload.Memory(memory, Party.of(identity)))) {
+                SftpFiles files = new SftpFiles(
+                        login.bridge().client(sender), login, new Upload.Memory(memory, Party.of(identity)))) {
             SftpProtocol protocol = new SftpProtocol(files);
             DataInputStream packets = new DataInputStream(in);
             while (true) {

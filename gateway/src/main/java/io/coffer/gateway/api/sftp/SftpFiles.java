@@ -6,6 +6,7 @@ import io.coffer.gateway.api.files.FileEntry;
 import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.files.FileException.Reason;
 import io.coffer.gateway.api.files.Folders;
+import io.coffer.gateway.store.object.Replacements.Kind;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -14,12 +15,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ListBucketsResponse;
 
 /** The files and folders of one SFTP session, with its open handles. The buckets are the folders of the root. Used by one thread. */
 final class SftpFiles implements AutoCloseable {
     static final int MAX_HANDLES = 64;
+
+    private static final Logger LOG = LoggerFactory.getLogger(SftpFiles.class);
 
     /** So many of the longest names fit into a packet. */
     private static final int ENTRIES_IN_PACKET = 100;
@@ -33,6 +38,7 @@ final class SftpFiles implements AutoCloseable {
     private static final int SHORT_PAGE = 20;
 
     private final S3Client s3;
+    private final Target.Login login;
     private final Upload.Memory memory;
     private final Map<String, Handle> handles = new HashMap<>();
     private final Deque<Download> streaming = new ArrayDeque<>();
@@ -80,8 +86,9 @@ final class SftpFiles implements AutoCloseable {
         }
     }
 
-    SftpFiles(S3Client s3, Upload.Memory memory) {
+    SftpFiles(S3Client s3, Target.Login login, Upload.Memory memory) {
         this.s3 = s3;
+        this.login = login;
         this.memory = memory;
     }
 
@@ -90,7 +97,9 @@ final class SftpFiles implements AutoCloseable {
         if (open.isPresent()) {
             return open.get().describe();
         }
-        return path.bucket().isEmpty() ? FileEntry.ofFolder("") : folders(path).require(path.key());
+        return path.bucket().isEmpty()
+                ? FileEntry.ofFolder("")
+                : Target.find(login, path).shown();
     }
 
     FileEntry describe(String handle) throws FileException {
@@ -128,32 +137,46 @@ final class SftpFiles implements AutoCloseable {
 
     String openForReading(SftpPath path) throws FileException {
         requireInBucket(path);
-        return add(new Download(s3, path, requireFile(folders(path).require(path.key()))));
+        Target target = Target.find(login, path);
+        if (target.is(Kind.TRUNCATED)) {
+            // The file shows as empty, and some clients read only as many bytes as they are shown.
+            throw new FileException(
+                    Reason.FAILED,
+                    "Your upload over this file is unfinished. Upload the file again, or rename it to read its old content.");
+        }
+        return add(new Download(s3, path, requireFile(target.shown())));
     }
 
     String openForWriting(SftpPath path, Upload.Mode mode) throws FileException {
-        return add(upload(path, mode));
+        requireFreeHandle();
+        Upload upload = upload(path, mode);
+        upload.open();
+        return add(upload);
     }
 
     private Upload upload(SftpPath path, Upload.Mode mode) throws FileException {
         requireInBucket(path);
-        FileEntry existing;
+        Target target;
         try {
-            existing = folders(path).find(path.key()).orElse(null);
+            target = Target.find(login, path);
         } catch (FileException e) {
             // Somebody who may only write cannot tell whether the file exists.
             if (e.reason() != Reason.DENIED) {
                 throw e;
             }
-            existing = null;
+            target = Target.missing(login);
         }
+        FileEntry existing = target.stored();
         if (existing == null && !mode.create()) {
             throw new FileException(Reason.NOT_FOUND, "There is no such file.");
         }
         if (existing != null && mode.exclusive()) {
             throw new FileException(Reason.EXISTS, "A file or folder of this name exists.");
         }
-        return new Upload(s3, path, mode, existing == null ? null : requireFile(existing), memory);
+        if (existing != null) {
+            requireFile(existing);
+        }
+        return new Upload(s3, path, mode, target, memory);
     }
 
     /** Empty at the end of the file. */
@@ -183,8 +206,7 @@ final class SftpFiles implements AutoCloseable {
         }
         Upload upload = upload(path, new Upload.Mode(false, false, false, false));
         try {
-            upload.truncate(size);
-            upload.commit();
+            upload.commitWithSize(size);
         } finally {
             upload.discard();
         }
@@ -196,17 +218,34 @@ final class SftpFiles implements AutoCloseable {
         handles.remove(name);
         try {
             if (handle instanceof Upload upload) {
-                upload.commit();
+                commit(upload);
             }
         } finally {
             handle.discard();
         }
     }
 
+    private static void commit(Upload upload) throws FileException {
+        boolean reported = upload.hasFailed();
+        try {
+            upload.commit();
+        } catch (FileException e) {
+            if (!reported) {
+                LOG.warn(
+                        "the SFTP upload of {} failed at its close, which some clients ignore: {}",
+                        upload.path(),
+                        e.getMessage());
+            }
+            throw e;
+        }
+    }
+
     void removeFile(SftpPath path) throws FileException {
         requireInBucket(path);
         requireClosed(path);
-        folders(path).removeFile(path.key());
+        Target target = Target.find(login, path);
+        folders(path).removeFile(path.key(), target.shown());
+        target.end();
     }
 
     void makeFolder(SftpPath path) throws FileException {
@@ -252,7 +291,11 @@ final class SftpFiles implements AutoCloseable {
         }
         requireClosed(from);
         requireClosed(to);
-        folders(from).rename(from.key(), to.key(), replace);
+        Target source = Target.find(login, from);
+        folders(from).rename(from.key(), source.shown(), to.key(), replace);
+        if (!from.equals(to)) {
+            source.end();
+        }
     }
 
     /** The close would store the file under its old name again. */
@@ -287,10 +330,14 @@ final class SftpFiles implements AutoCloseable {
         return new Folders(s3, path.bucket());
     }
 
-    private String add(Handle handle) throws FileException {
+    private void requireFreeHandle() throws FileException {
         if (handles.size() >= MAX_HANDLES) {
             throw new FileException(Reason.FAILED, "A session can have " + MAX_HANDLES + " open files and folders.");
         }
+    }
+
+    private String add(Handle handle) throws FileException {
+        requireFreeHandle();
         String name = Long.toString(++lastHandle);
         handles.put(name, handle);
         return name;

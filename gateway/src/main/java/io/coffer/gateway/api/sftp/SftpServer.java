@@ -7,6 +7,7 @@ import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.api.bridge.S3Bridge;
 import io.coffer.gateway.core.audit.AuditLog;
+import io.coffer.gateway.store.object.Replacements;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.KeyPair;
@@ -45,7 +46,8 @@ public final class SftpServer implements AutoCloseable, Measured {
     private final MetricSet metrics = new MetricSet();
 
     /** The dependencies of the server. */
-    public record Parts(S3Bridge bridge, SftpLogins logins, RequestIds ids, AuditLog audit) {}
+    public record Parts(
+            S3Bridge bridge, SftpLogins logins, Replacements replacements, RequestIds ids, AuditLog audit) {}
 
     /** Opens the port. */
     public SftpServer(InetSocketAddress address, List<KeyPair> hostKeys, Parts parts) throws IOException {
@@ -73,8 +75,12 @@ public final class SftpServer implements AutoCloseable, Measured {
 
             @Override
             public Command createSubsystem(ChannelSession channel) {
-                return new SftpChannel(
-                        parts.bridge(), connections.senderOf(channel.getSession()), connections.places(), memory);
+                Target.Login login = new Target.Login(
+                        parts.bridge(),
+                        connections.senderOf(channel.getSession()),
+                        parts.replacements(),
+                        channel.getSession().getUsername());
+                return new SftpChannel(login, connections.places(), memory);
             }
         }));
         restrict(ssh);

@@ -9,8 +9,11 @@ import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.api.files.FileEntry;
 import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.files.FileException.Reason;
+import io.coffer.gateway.api.files.Folders;
+import io.coffer.gateway.api.files.UploadRoom;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.website.ContentTypes;
+import io.coffer.gateway.store.object.Replacements.Kind;
 import java.io.ByteArrayInputStream;
 import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
@@ -34,8 +37,8 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 
 /**
  * Streams a file from its start to its end into an object, which appears when the file is closed. Writes may come slightly out of order. The bytes
- * that a client does not write are taken from the existing file, so appending and resuming work. After one failure nothing is stored. Used by one
- * thread.
+ * that a client does not write are taken from the existing file, so appending and resuming work, and are zeros beyond it. Every refusal that can be
+ * known comes before the close, whose answer many clients ignore. After one failure nothing is stored. Used by one thread.
  */
 final class Upload implements SftpFiles.Handle {
     private static final Logger LOG = LoggerFactory.getLogger(Upload.class);
@@ -43,7 +46,8 @@ final class Upload implements SftpFiles.Handle {
     /** Parts grow by this size after every thousand. */
     private static final int PART_BYTES = 6 << 20;
 
-    private static final int MAX_PARTS = 10_000;
+    /** The sum of the 10,000 parts that an upload can have: a thousand each of one to ten times the first size. */
+    private static final long MAX_BYTES = 55_000L * PART_BYTES;
 
     /** The most bytes that may wait for earlier ones. */
     private static final int MAX_EARLY_BYTES = 4 << 20;
@@ -55,6 +59,9 @@ final class Upload implements SftpFiles.Handle {
     private final SftpPath path;
     private final Mode mode;
     private final Memory memory;
+    private final Target target;
+    private final UploadRoom room;
+    private final UploadRoom.Condition condition;
     private final @Nullable Download base;
     private final List<byte[]> pieces = new ArrayList<>();
     private final TreeMap<Long, byte[]> early = new TreeMap<>();
@@ -62,6 +69,10 @@ final class Upload implements SftpFiles.Handle {
     private @Nullable String uploadId;
     private @Nullable FileException failure;
     private boolean changed;
+
+    /** Whether the client has yet to show that it begins within the bytes that are kept. */
+    private boolean mayResume;
+
     private long size;
 
     /** The length of the part of the existing file that was not cut off. */
@@ -119,20 +130,41 @@ final class Upload implements SftpFiles.Handle {
         return new Turns("SFTP uploads", new Turns.Limits(places, places * 3 / 4, 1024, Duration.ofMinutes(5)));
     }
 
-    /** @param existing null if the file is new, or if its writer may not see it */
-    Upload(S3Client s3, SftpPath path, Mode mode, @Nullable FileEntry existing, Memory memory) {
+    /** @param target is missing if the file is new, or if its writer may not see it */
+    Upload(S3Client s3, SftpPath path, Mode mode, Target target, Memory memory) {
+        FileEntry existing = target.stored();
         this.s3 = s3;
         this.path = path;
         this.mode = mode;
         this.memory = memory;
+        this.target = target;
+        this.room = new UploadRoom(new Folders(s3, path.bucket()));
         this.base = existing == null || mode.truncate() ? null : new Download(s3, path, existing);
-        this.baseSize = base == null ? 0 : base.describe().size();
+        // Only a client that has asked to replace the whole file may overwrite a version that it has not seen.
+        this.condition = new UploadRoom.Condition(
+                base == null ? null : base.describe().etag(),
+                base == null && (mode.exclusive() || !mode.truncate()) ? "*" : null);
+        this.baseSize =
+                base == null || target.is(Kind.TRUNCATED) ? 0 : base.describe().size();
         this.size = baseSize;
         this.changed = base == null;
+        this.mayResume = !mode.truncate() && !mode.exclusive();
+    }
+
+    /** Must succeed before the open is acknowledged. */
+    void open() throws FileException {
+        requireRoom(0);
+        if (mode.truncate()) {
+            target.begin(Kind.TRUNCATED);
+        }
     }
 
     SftpPath path() {
         return path;
+    }
+
+    boolean hasFailed() {
+        return failure != null;
     }
 
     void write(long requested, byte[] bytes) throws FileException {
@@ -141,63 +173,116 @@ final class Upload implements SftpFiles.Handle {
             if (bytes.length == 0) {
                 return;
             }
-            if (offset < position || early.putIfAbsent(offset, bytes) != null) {
+            if (mayResume) {
+                requireStoredBefore(Math.max(requested, offset));
+            }
+            Map.Entry<Long, byte[]> before = early.lowerEntry(offset + bytes.length);
+            if (offset < position || (before != null && before.getKey() + before.getValue().length > offset)) {
                 throw outOfOrder();
             }
-            changed = true;
             size = Math.max(size, offset + bytes.length);
+            requireRoom(size);
+            if (offset == 0 && baseSize > 0) {
+                target.begin(Kind.OVERWRITTEN);
+            }
+            early.put(offset, bytes);
+            changed = true;
+            mayResume = false;
             earlyBytes += bytes.length + PIECE_OVERHEAD;
-            advance(MAX_EARLY_BYTES);
+            // No earlier bytes can follow an append, so the existing ones are copied now, where a failure is seen.
+            advance(mode.append() ? 0 : MAX_EARLY_BYTES);
         });
+    }
+
+    /** A client that resumes takes the bytes before its first write for those of its earlier attempt. */
+    private void requireStoredBefore(long offset) throws FileException {
+        if (offset > (mode.append() ? size : baseSize)
+                || (offset > 0 && offset == baseSize && target.is(Kind.OVERWRITTEN))) {
+            throw new FileException(
+                    Reason.FAILED,
+                    "An unfinished upload is not stored, so it cannot be resumed. Upload the whole file.");
+        }
+        if (base != null && offset > 0) {
+            // An archived file, or one in a bucket that cannot be read, would otherwise fail the close.
+            base.read(0, 1);
+            base.discard();
+        }
+    }
+
+    private void requireRoom(long wanted) throws FileException {
+        if (wanted > MAX_BYTES) {
+            throw new FileException(Reason.TOO_LARGE, "The file is too large for SFTP.");
+        }
+        room.require(path.key(), condition, wanted, wanted >= PART_BYTES, position - partBytes);
     }
 
     /** Some clients announce the final size first, and others cut off the rest of the old file last. */
     void truncate(long wanted) throws FileException {
         step(() -> {
-            if (wanted
-                    < (early.isEmpty()
-                            ? position
-                            : early.lastKey() + early.lastEntry().getValue().length)) {
-                throw outOfOrder();
+            resize(wanted);
+            if (wanted == 0) {
+                target.begin(Kind.TRUNCATED);
+                mayResume = false;
             }
-            changed |= wanted != size;
-            size = wanted;
-            baseSize = Math.min(baseSize, wanted);
         });
+    }
+
+    /** Changes the size of a file that is not open. */
+    void commitWithSize(long wanted) throws FileException {
+        resize(wanted);
+        commit();
+    }
+
+    private void resize(long wanted) throws FileException {
+        if (wanted
+                < (early.isEmpty()
+                        ? position
+                        : early.lastKey() + early.lastEntry().getValue().length)) {
+            throw outOfOrder();
+        }
+        if (wanted != size) {
+            requireRoom(wanted);
+            changed = true;
+        }
+        size = wanted;
+        baseSize = Math.min(baseSize, wanted);
     }
 
     void commit() throws FileException {
         step(() -> {
-            if (!changed) {
-                return;
+            if (changed) {
+                store();
+                target.end();
             }
-            advance(0);
-            copyUpTo(size);
-            // Only a client that has asked to replace the whole file may overwrite a version that it has not seen.
-            String ifMatch = base == null ? null : base.describe().etag();
-            String ifNoneMatch = base == null && (mode.exclusive() || !mode.truncate()) ? "*" : null;
-            if (uploadId == null) {
-                translate(() -> s3.putObject(
-                        object -> object.bucket(path.bucket())
-                                .key(path.key())
-                                .contentType(ContentTypes.guess(path.key()))
-                                .ifMatch(ifMatch)
-                                .ifNoneMatch(ifNoneMatch)
-                                .contentMD5(md5()),
-                        body()));
-                return;
-            }
-            if (partBytes > 0) {
-                sendPart();
-            }
-            translate(() -> s3.completeMultipartUpload(upload -> upload.bucket(path.bucket())
-                    .key(path.key())
-                    .uploadId(uploadId)
-                    .multipartUpload(all -> all.parts(parts))
-                    .ifMatch(ifMatch)
-                    .ifNoneMatch(ifNoneMatch)));
-            uploadId = null;
         });
+    }
+
+    private void store() throws FileException {
+        advance(0);
+        copyUpTo(size);
+        String ifMatch = condition.ifMatch();
+        String ifNoneMatch = condition.ifNoneMatch();
+        if (uploadId == null) {
+            translate(() -> s3.putObject(
+                    object -> object.bucket(path.bucket())
+                            .key(path.key())
+                            .contentType(ContentTypes.guess(path.key()))
+                            .ifMatch(ifMatch)
+                            .ifNoneMatch(ifNoneMatch)
+                            .contentMD5(md5()),
+                    body()));
+            return;
+        }
+        if (partBytes > 0) {
+            sendPart();
+        }
+        translate(() -> s3.completeMultipartUpload(upload -> upload.bucket(path.bucket())
+                .key(path.key())
+                .uploadId(uploadId)
+                .multipartUpload(all -> all.parts(parts))
+                .ifMatch(ifMatch)
+                .ifNoneMatch(ifNoneMatch)));
+        uploadId = null;
     }
 
     /** Takes the pieces that are next in order, and further ones while more than {@code mayWait} bytes wait. */
@@ -205,9 +290,6 @@ final class Upload implements SftpFiles.Handle {
         while (!early.isEmpty() && (early.firstKey() <= position || earlyBytes > mayWait)) {
             Map.Entry<Long, byte[]> next = early.pollFirstEntry();
             earlyBytes -= next.getValue().length + PIECE_OVERHEAD;
-            if (next.getKey() < position) {
-                throw outOfOrder();
-            }
             copyUpTo(next.getKey());
             take(next.getValue());
         }
@@ -216,10 +298,11 @@ final class Upload implements SftpFiles.Handle {
 
     private void copyUpTo(long offset) throws FileException {
         while (position < offset) {
-            if (base == null || offset > baseSize) {
-                throw outOfOrder();
-            }
-            take(base.read(position, (int) Math.min(offset - position, SftpProtocol.MAX_DATA)));
+            int length = (int) Math.min(offset - position, SftpProtocol.MAX_DATA);
+            take(
+                    base != null && position < baseSize
+                            ? base.read(position, (int) Math.min(length, baseSize - position))
+                            : new byte[length]);
         }
     }
 
@@ -251,9 +334,6 @@ final class Upload implements SftpFiles.Handle {
     }
 
     private void sendPart() throws FileException {
-        if (parts.size() == MAX_PARTS) {
-            throw new FileException(Reason.TOO_LARGE, "The file is too large for SFTP.");
-        }
         if (uploadId == null) {
             uploadId = translate(() -> s3.createMultipartUpload(upload ->
                             upload.bucket(path.bucket()).key(path.key()).contentType(ContentTypes.guess(path.key()))))
@@ -306,8 +386,7 @@ final class Upload implements SftpFiles.Handle {
     }
 
     private static FileException outOfOrder() {
-        return new FileException(
-                Reason.UNSUPPORTED, "A file must be written once, from its start to its end, and without holes.");
+        return new FileException(Reason.UNSUPPORTED, "A file must be written once, from its start to its end.");
     }
 
     @Override

@@ -146,11 +146,26 @@ public final class ExtentPlacer {
         if (last != null) {
             throw last;
         }
+        throw noVolume(destination, kinds, refused);
+    }
+
+    /** Throws the failure that a new extent would get now for lack of a volume. It asks no dataserver. */
+    public void requireVolume(String policy, long length) throws ChunkException, RequestException {
+        Destination destination = Destination.of(policy(policy), length);
+        // Taking a turn would make the writes that follow their checks skip every second volume.
+        Optional<Volume> volume = chooseAny(destination, destination.kinds(), Set.of(), turns.get());
+        if (volume.isEmpty() || lowersProtection(destination, volume.get())) {
+            throw noVolume(destination, destination.kinds(), Set.of());
+        }
+    }
+
+    private ChunkException noVolume(Destination destination, List<VolumeKind> kinds, Set<VolumeId> refused)
+            throws RequestException {
         ClusterMap map = places.maps().get();
         boolean isFull = kinds.stream()
                 .anyMatch(kind -> refused.isEmpty() && VolumePlacement.isFull(map, kind.toString())
                         || isFullEverywhere(map, kind));
-        throw new ChunkException(
+        return new ChunkException(
                 isFull ? ChunkError.DISK_FULL : ChunkError.UNAVAILABLE,
                 "no volume of policy " + destination.kind() + " takes writes"
                         + (isFull ? ": disks are full or read-only" : ""));
@@ -191,7 +206,11 @@ public final class ExtentPlacer {
      */
     private Optional<Volume> chooseAny(Destination destination, List<VolumeKind> kinds, Set<VolumeId> refused)
             throws RequestException {
-        long turn = turns.getAndIncrement();
+        return chooseAny(destination, kinds, refused, turns.getAndIncrement());
+    }
+
+    private Optional<Volume> chooseAny(
+            Destination destination, List<VolumeKind> kinds, Set<VolumeId> refused, long turn) throws RequestException {
         ClusterMap map = places.maps().get();
         Predicate<Volume> excluded = among(refused).or(candidate -> takesLastRoom(map, destination, candidate));
         Predicate<Volume> unfit = excluded.or(this::hasFullMember);

@@ -44,6 +44,9 @@ public final class Allowances {
     private static final int GROUPS_PER_THREAD = 8;
     private static final int MAX_THREADS = 64;
 
+    /** With so much ungranted room beyond a write, a second-old view of the ledger is exact enough. */
+    private static final Quantity AMPLE = new Quantity(1L << 30, 1000);
+
     private final MetadataService metadata;
     private final Recent<Place, Allowance> recent;
 
@@ -245,6 +248,26 @@ public final class Allowances {
                     use.requireRoom(growth);
                 }
             }
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
+    /** Refuses a growth that the quotas of a bucket have no room for now, and returns a number of bytes by which it can grow. */
+    public long requireRoom(Bucket bucket, Quantity growth) throws RequestException {
+        long room = Long.MAX_VALUE;
+        try {
+            for (long id : bucket.quotas()) {
+                if (recentlyFree.get(id, () -> readFree(id)).covers(growth.plus(AMPLE))) {
+                    room = Math.min(room, growth.bytes() + AMPLE.bytes() / 2);
+                    continue;
+                }
+                for (QuotaUse use : uses(new QuotaQuery.GetQuota(id))) {
+                    use.requireRoom(growth);
+                    room = Math.min(room, Math.max(0, use.left().bytes()));
+                }
+            }
+            return room;
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }

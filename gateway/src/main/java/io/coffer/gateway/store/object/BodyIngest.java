@@ -17,6 +17,7 @@ import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.UploadCheck;
 import io.coffer.gateway.core.header.WriteConditions;
 import io.coffer.gateway.store.compression.Compressibility;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -73,7 +74,8 @@ final class BodyIngest {
     }
 
     /**
-     * Every object, part, append and copy passes here before its body is read or its first byte is stored. A limit on the size of uploads belongs here.
+     * Every object, part, append and copy passes here before its body is read or its first byte is stored. A limit on the size of uploads belongs here,
+     * and into {@link #room}.
      *
      * @param objects the number of objects that the write certainly stores
      */
@@ -98,6 +100,17 @@ final class BodyIngest {
 
     Target admitAppend(NewObject object, Addition bytes) throws RequestException {
         return admit(target(object), bytes, 0, () -> Quantity.ZERO);
+    }
+
+    /** Applies the quotas and the state of the disks to a write that has no body yet, and returns the most bytes that they are known to admit. */
+    long room(NewObject object, UploadCheck check) throws RequestException {
+        // The cached bucket may lack a new quota, which would refuse the commit.
+        Bucket bucket = metadata.bucket(object.bucket().qualifiedName());
+        Quantity freed = check.inParts() || bucket.quotas().isEmpty() ? Quantity.ZERO : replacedBy(object);
+        Quantity growth = new Quantity(check.bytes(), check.inParts() ? 0 : 1).above(freed);
+        long left = metadata.allowances().requireRoom(bucket, growth);
+        return Math.min(
+                freed.bytes() + Math.min(left, Long.MAX_VALUE - freed.bytes()), writer.room(bucket, check.bytes()));
     }
 
     private Target target(NewObject object) throws RequestException {

@@ -9,6 +9,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
@@ -26,6 +27,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.payload.ChecksumNames;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -80,6 +82,26 @@ public final class MultipartUploads {
             throw ObjectErrors.refused(e, key, id.toString());
         }
         return new Upload(key, id, object.owner(), initiator, id.birthMillis(), object.attributes(), algorithm, type);
+    }
+
+    /**
+     * Fails unless the metadata of a key take writes. Only a command meets a full, read-only or hanging disk of their group. This one is a part of an
+     * upload that does not exist, so it changes nothing.
+     */
+    void requireWritable(Bucket bucket, String key) throws RequestException {
+        UploadId none = UploadId.create(metadata.idClock().millis(), random.get());
+        Payload empty = new Payload.Inline(ByteBuffer.allocate(0));
+        try {
+            metadata.submit(
+                    bucket,
+                    key,
+                    partition ->
+                            new UploadCommand.PutPart(partition, key, none, 1, Replicas.PIECE_ETAG, 0, null, empty));
+        } catch (RefusedException e) {
+            if (e.refusal() != Refusal.NO_SUCH_UPLOAD) {
+                throw Refusals.toS3(e);
+            }
+        }
     }
 
     /** Stores a part. The result has its checksum in the client's algorithm if the client names one, and otherwise the stored checksum. */

@@ -27,6 +27,7 @@ import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.UploadCheck;
 import io.coffer.gateway.core.header.WriteConditions;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -62,6 +63,7 @@ public final class ObjectService {
     private final MultipartUploads uploads;
     private final AdoptedVersions adopted = new AdoptedVersions();
     private final Replicas replicas;
+    private final Replacements replacements;
     private final StoredVersions versions;
     private final Transfers transfers;
 
@@ -80,6 +82,7 @@ public final class ObjectService {
         this.copies = new Copies(metadata, new ObjectCopier(metadata, lookup, reader, writer), ingest, shipments);
         this.uploads = new MultipartUploads(metadata, lookup, ingest, copies, checksums, random);
         this.replicas = new Replicas(metadata, ingest, uploads);
+        this.replacements = new Replacements(metadata, lister, random);
         this.transfers = new Transfers(metadata, lookup, shipments);
     }
 
@@ -100,6 +103,10 @@ public final class ObjectService {
 
     public Replicas replicas() {
         return replicas;
+    }
+
+    public Replacements replacements() {
+        return replacements;
     }
 
     public StoredVersions versions() {
@@ -208,6 +215,15 @@ public final class ObjectService {
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, object.key(), object.condition());
         }
+    }
+
+    /** Refuses a write that would be refused now, without storing anything. Returns a number of bytes that would be accepted too. */
+    public long room(NewObject object, UploadCheck check) throws RequestException {
+        adopted.learn(object.bucket(), List.of(object.key()));
+        ingest.checkEarly(object, -1);
+        long room = ingest.room(object, check);
+        uploads.requireWritable(object.bucket(), object.key());
+        return room;
     }
 
     /** Appends to an object, or creates it. The reply describes the whole object, and the other values the appended bytes. */

@@ -234,13 +234,35 @@ public final class ObjectWriter {
                     slices.stream().mapToLong(ExtentSlice::length).sum(), payload, extents::discard, sealer);
         } catch (ChunkException e) {
             LOG.warn("a write of {} bytes to bucket {} failed: {}", length, bucket.qualifiedName(), e.getMessage());
-            // SDKs come back for SlowDown by themselves; for a full disk somebody has to do something.
-            throw new RequestException(
-                    e.error() == ChunkError.DISK_FULL ? RequestError.INSUFFICIENT_STORAGE : RequestError.SLOW_DOWN);
+            throw refusal(e);
         } finally {
             if (!done) {
                 extents.discard();
             }
+        }
+    }
+
+    /** SDKs come back for SlowDown by themselves; for a full disk somebody has to do something. */
+    private static RequestException refusal(ChunkException e) {
+        return new RequestException(
+                e.error() == ChunkError.DISK_FULL ? RequestError.INSUFFICIENT_STORAGE : RequestError.SLOW_DOWN);
+    }
+
+    /**
+     * Refuses a body that no volume would take now, and returns the greatest length that is not known to be refused. Full disks admit no inlined body
+     * here, because they often hold the metadata too.
+     */
+    long room(Bucket bucket, long length) throws RequestException {
+        try {
+            placer.requireVolume(
+                    policyOf(bucket), Math.min(Math.max(length, settings.inlineLimit() + 1L), settings.extentLimit()));
+            return Long.MAX_VALUE;
+        } catch (ChunkException e) {
+            long room = e.error() != ChunkError.DISK_FULL && mayInline(bucket) ? settings.inlineLimit() : 0;
+            if (length > room) {
+                throw refusal(e).because(String.valueOf(e.getMessage()));
+            }
+            return room;
         }
     }
 

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The part of {@link ObjectService} that takes versions from other stores, and records where versions were sent. Thread-safe; blocks. */
 public final class Replicas {
-    /** The stored header of an upload that assembles a replica from another Coffer, an adopted object, or bytes from another partition. Clients cannot use such an upload. */
+    /** The stored header of an upload that assembles a replica from another Coffer, an adopted object, or bytes from another partition, or that is one of the {@link Replacements}. Clients cannot use such an upload. */
     public static final String UPLOAD_HEADER = "x-coffer-replica";
 
     static final String PIECE_ETAG = "0".repeat(32);

@@ -18,6 +18,7 @@ import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.api.bridge.S3Bridge;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.http.ClientInfo;
+import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.core.switches.Switch;
 import java.io.IOException;
@@ -203,7 +204,12 @@ class SftpLimitsTest {
                         .build();
             }
         };
-        try (SftpFiles files = new SftpFiles(endless, new Upload.Memory(Upload.memory(), Party.of(s3.account)))) {
+        S3Bridge.Sender nobody = new S3Bridge.Sender(
+                AuditEvent.Api.SFTP, new ClientInfo(server.address(), null), () -> Identity.ANONYMOUS);
+        Target.Login login = new Target.Login(
+                store.gateway.bridge(), nobody, store.gateway.sftp().replacements(), "");
+        try (SftpFiles files =
+                new SftpFiles(endless, login, new Upload.Memory(Upload.memory(), Party.of(s3.account)))) {
             for (int i = 0; i < SftpFiles.MAX_HANDLES; i++) {
                 files.openFolder(new SftpPath("box", ""));
             }

@@ -18,6 +18,7 @@ import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.Keys;
 import io.coffer.gateway.core.header.UnofferedHeaders;
+import io.coffer.gateway.core.header.UploadCheck;
 import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
@@ -28,7 +29,7 @@ import io.coffer.gateway.store.object.NewObject;
 import io.coffer.gateway.store.object.ObjectService;
 import java.util.Set;
 
-/** Starts an upload, which fixes all attributes of the future object. */
+/** Starts an upload, which fixes all attributes of the future object, or only answers an {@link UploadCheck}. */
 public final class CreateMultipartUpload implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "CreateMultipartUpload",
@@ -67,6 +68,15 @@ public final class CreateMultipartUpload implements Operation {
         objects.requireStorable(algorithm);
         StoredChecksum.Type type = ChecksumRequest.type(headers, algorithm);
         Bucket bucket = buckets.of(request);
+        UploadCheck check = UploadCheck.of(headers);
+        if (check != null) {
+            long room = objects.room(
+                    described.of(request, bucket, attributes, request.write().condition()), check);
+            return S3Response.xml(
+                    200,
+                    Headers.of(UploadCheck.ROOM_HEADER, Long.toString(room)),
+                    new InitiateUploadResult(request.bucket(), key, "").toXml());
+        }
         NewObject object = described.of(request, bucket, attributes, WriteCondition.NONE);
 
         UploadId upload = objects.uploads()

@@ -1,0 +1,69 @@
+package io.coffer.gateway.api.files;
+
+import static io.coffer.gateway.api.files.FileException.translate;
+
+import io.coffer.gateway.core.header.UploadCheck;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.s3.model.CreateMultipartUploadResponse;
+
+/**
+ * The size up to which the store accepts one file that is being written. Many clients ignore the answer to a close, so a refusal must come with the
+ * open or a write. The store is asked again only when the file outgrows its last answer. Nothing is reserved, so the commit still decides. Used by one
+ * thread at a time.
+ */
+public final class UploadRoom {
+    private final Folders folders;
+    private long limit = -1;
+    private boolean limitOfParts;
+
+    /** The conditions under which a file will be stored; null for none. */
+    public record Condition(
+            @Nullable String ifMatch, @Nullable String ifNoneMatch) {
+        public static final Condition NONE = new Condition(null, null);
+    }
+
+    public UploadRoom(Folders folders) {
+        this.folders = folders;
+    }
+
+    /** Whether the last answer of the store admits a file of this size. */
+    public boolean covers(long size, boolean inParts) {
+        return size <= limit && inParts == limitOfParts;
+    }
+
+    /**
+     * Throws the refusal that storing a file of this size would get now.
+     *
+     * @param inParts whether it is stored as a multipart upload
+     * @param sent the bytes of the parts that the store already has
+     */
+    public void require(String key, Condition condition, long size, boolean inParts, long sent) throws FileException {
+        if (covers(size, inParts)) {
+            return;
+        }
+        UploadCheck check = new UploadCheck(size - sent, inParts);
+        CreateMultipartUploadResponse answer = translate(() -> folders.s3()
+                .createMultipartUpload(create -> create.bucket(folders.bucket())
+                        .key(key)
+                        .overrideConfiguration(request -> {
+                            request.putHeader(UploadCheck.HEADER, check.toHeader());
+                            if (condition.ifMatch() != null) {
+                                request.putHeader("If-Match", condition.ifMatch());
+                            }
+                            if (condition.ifNoneMatch() != null) {
+                                request.putHeader("If-None-Match", condition.ifNoneMatch());
+                            }
+                        })));
+        String room = answer.sdkHttpResponse()
+                .firstMatchingHeader(UploadCheck.ROOM_HEADER)
+                .orElse(null);
+        if (room == null) {
+            // The store of an earlier release has checked the permission and the name, and has started an upload.
+            translate(() -> folders.s3()
+                    .abortMultipartUpload(
+                            abort -> abort.bucket(folders.bucket()).key(key).uploadId(answer.uploadId())));
+        }
+        limit = room == null ? Long.MAX_VALUE : sent + Math.min(Long.parseLong(room), Long.MAX_VALUE - sent);
+        limitOfParts = inParts;
+    }
+}

@@ -1,0 +1,132 @@
+package io.coffer.gateway.api.sftp;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.gateway.api.bridge.S3Bridge;
+import io.coffer.gateway.api.bridge.Variation;
+import io.coffer.gateway.api.files.FileEntry;
+import io.coffer.gateway.api.files.FileException;
+import io.coffer.gateway.api.files.FileException.Reason;
+import io.coffer.gateway.api.files.Folders;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.store.object.Replacements;
+import io.coffer.gateway.store.object.Replacements.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file or folder at a path, as one login sees it. A broken upload stores nothing, so the old file stays. A client that comes back must not take that
+ * file for the part that it has sent. So a replacement is recorded before its first step is acknowledged, and the login sees a file that it has
+ * truncated as empty until the file is replaced. Used by one thread.
+ */
+final class Target {
+    private static final Logger LOG = LoggerFactory.getLogger(Target.class);
+
+    private final Login login;
+    private final @Nullable FileEntry stored;
+    private final @Nullable Found found;
+    private final List<Replacements.Begun> begun = new ArrayList<>();
+
+    /** @param name the name with which the client has logged in, and with which it would come back */
+    record Login(S3Bridge bridge, S3Bridge.Sender sender, Replacements replacements, String name) {}
+
+    private record Found(Bucket bucket, ObjectVersion version, AccountId account) {}
+
+    private Target(Login login, @Nullable FileEntry stored, @Nullable Found found) {
+        this.login = login;
+        this.stored = stored;
+        this.found = found;
+    }
+
+    /** A path at which the login sees nothing. */
+    static Target missing(Login login) {
+        return new Target(login, null, null);
+    }
+
+    static Target find(Login login, SftpPath path) throws FileException {
+        AtomicReference<@Nullable Found> found = new AtomicReference<>();
+        Variation noting = new Variation("", "", (request, operation) -> {
+            S3Response response = operation.run();
+            ObjectVersion version = request.notes().version();
+            if (version != null && request.identity() instanceof Identity.Signed sender) {
+                found.set(new Found(Objects.requireNonNull(request.authorizedBucket()), version, sender.accountId()));
+            }
+            return response;
+        });
+        FileEntry stored = new Folders(login.bridge().client(login.sender(), noting), path.bucket())
+                .find(path.key())
+                .orElse(null);
+        Found file = found.get();
+        Target target = new Target(login, stored, file);
+        if (file != null) {
+            try {
+                target.begun.addAll(login.replacements().of(file.bucket(), path.key()));
+            } catch (RequestException e) {
+                throw failed(e);
+            }
+        }
+        return target;
+    }
+
+    /** The entry in the bucket; null if there is none. */
+    @Nullable
+    FileEntry stored() {
+        return stored;
+    }
+
+    /** The entry that the login is shown. */
+    FileEntry shown() throws FileException {
+        if (stored == null) {
+            throw new FileException(Reason.NOT_FOUND, "There is no such file or folder.");
+        }
+        return is(Kind.TRUNCATED) ? new FileEntry(stored.name(), false, 0, stored.modified(), stored.etag()) : stored;
+    }
+
+    /** Whether the login has begun to replace the stored file in this way. */
+    boolean is(Kind kind) {
+        Found file = found;
+        return file != null && begun.stream().anyMatch(one -> one.is(kind, file.version(), login.name()));
+    }
+
+    /** Records a replacement, unless the file has no bytes that could be mixed with the new ones. */
+    void begin(Kind kind) throws FileException {
+        if (found != null && found.version().size() > 0 && !is(kind) && !is(Kind.TRUNCATED)) {
+            try {
+                begun.addAll(login.replacements()
+                        .begin(found.bucket(), found.version(), kind, login.name(), found.account()));
+            } catch (RequestException e) {
+                throw failed(e);
+            }
+        }
+    }
+
+    /** Removes the records after the file was replaced, renamed or deleted. They name its old version, so one that stays has no effect. */
+    void end() {
+        if (found != null) {
+            try {
+                for (Replacements.Begun one : begun) {
+                    login.replacements().end(found.bucket(), found.version().key(), one);
+                }
+            } catch (RequestException e) {
+                LOG.debug(
+                        "the record of a replacement of {} stays",
+                        found.version().key(),
+                        e);
+            }
+        }
+    }
+
+    private static FileException failed(RequestException refusal) {
+        FileException failure = new FileException(Reason.FAILED, String.valueOf(refusal.getMessage()));
+        failure.initCause(refusal);
+        return failure;
+    }
+}

@@ -1,0 +1,285 @@
+package io.coffer.gateway.api.sftp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.common.metadata.quota.QuotaHolder;
+import io.coffer.common.metadata.quota.QuotaLimits;
+import io.coffer.gateway.Gateway;
+import io.coffer.gateway.MemoryGateways;
+import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.api.bridge.S3Bridge;
+import io.coffer.gateway.api.files.FileException;
+import io.coffer.gateway.api.files.FileException.Reason;
+import io.coffer.gateway.api.s3.FakeExchange;
+import io.coffer.gateway.core.audit.AuditEvent;
+import io.coffer.gateway.core.header.UploadCheck;
+import io.coffer.gateway.core.http.ClientInfo;
+import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.core.switches.Choices;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.feature.quota.Quotas;
+import io.coffer.gateway.store.metadata.BucketCache;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BucketService;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.concurrent.ThreadLocalRandom;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Uploads that break off or are refused. A session that is left open stands for a gateway that was killed. */
+class SftpUploadsTest {
+    private static final SftpPath FILE = new SftpPath("box", "file");
+    private static final SftpPath NEW = new SftpPath("box", "new");
+    private static final Upload.Mode REPLACE = new Upload.Mode(true, false, true, false);
+    private static final Upload.Mode IN_PLACE = new Upload.Mode(true, false, false, false);
+    private static final Upload.Mode APPEND = new Upload.Mode(true, false, false, true);
+    private static final long ANY = QuotaLimits.UNLIMITED;
+
+    @AutoClose
+    private final MemoryGateways store = new MemoryGateways();
+
+    private final MemoryGateways.Client s3 = store.newAccount("team");
+
+    @BeforeEach
+    void start() {
+        for (int version = store.metadata.version(GroupId.SYSTEM) + 1;
+                version <= KnownVersions.EVENT_HOLDS;
+                version++) {
+            store.metadata.tell(new ClusterCommand.RaiseClusterVersion(version));
+        }
+        store.gateway = store.newGateway();
+        s3.ok("PUT", "/box", "");
+        s3.ok("PUT", "/box/file", "old");
+    }
+
+    private SftpFiles session(Gateway gateway, String name) {
+        Identity identity = new Identity.Signed(s3.account, "key");
+        ClientInfo peer = new ClientInfo(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), null);
+        S3Bridge.Sender sender = new S3Bridge.Sender(AuditEvent.Api.SFTP, peer, () -> identity);
+        return new SftpFiles(
+                gateway.bridge().client(sender),
+                new Target.Login(gateway.bridge(), sender, gateway.sftp().replacements(), name),
+                new Upload.Memory(Upload.memory(), Party.of(s3.account)));
+    }
+
+    private SftpFiles ann() {
+        return session(store.gateway, "ann");
+    }
+
+    private static String begin(SftpFiles files, SftpPath path, Upload.Mode mode, long offset, String text)
+            throws FileException {
+        String handle = files.openForWriting(path, mode);
+        files.write(handle, offset, text.getBytes(StandardCharsets.UTF_8));
+        return handle;
+    }
+
+    private static void put(SftpFiles files, SftpPath path, Upload.Mode mode, long offset, String text)
+            throws FileException {
+        files.close(begin(files, path, mode, offset, text));
+    }
+
+    private String stored() {
+        return s3.ok("GET", "/box/file", "").text();
+    }
+
+    private String uploads() {
+        return s3.ok("GET", "/box?uploads", "").text();
+    }
+
+    private static void refused(Reason reason, String message, ThrowingCallable call) {
+        assertThatThrownBy(call)
+                .hasMessageContaining(message)
+                .isInstanceOfSatisfying(
+                        FileException.class, e -> assertThat(e.reason()).isEqualTo(reason));
+    }
+
+    private void limit(long bytes, long objects) throws Exception {
+        InstantSource clock = () -> Instant.ofEpochMilli(store.now());
+        MetadataService metadata =
+                new MetadataService(store.metadata, clock, ThreadLocalRandom::current, Duration.ofSeconds(10));
+        new Quotas(metadata, new BucketService(metadata, new BucketCache(metadata, clock)))
+                .set(
+                        new QuotaHolder.OfBucket(store.metadata.bucket("box").id()),
+                        new QuotaLimits(new Quantity(bytes, objects), ANY, 0, QuotaLimits.Authority.ACCOUNT));
+    }
+
+    @Test
+    void aTruncatedFileIsEmptyForItsWriterAtEveryGatewayUntilItIsReplaced() throws Exception {
+        begin(ann(), FILE, REPLACE, 0, "NEW F");
+        SftpFiles back = session(store.newGateway(), "ann");
+
+        assertThat(back.describe(FILE).size()).isZero();
+        refused(Reason.FAILED, "unfinished", () -> back.openForReading(FILE));
+        refused(Reason.FAILED, "cannot be resumed", () -> begin(ann(), FILE, IN_PLACE, 3, " FILE"));
+        refused(Reason.FAILED, "cannot be resumed", () -> begin(ann(), FILE, APPEND, 3, " FILE"));
+        back.close(back.openForWriting(FILE, IN_PLACE));
+        assertThat(stored()).isEqualTo("old");
+
+        put(back, FILE, APPEND, 0, "NEW FILE");
+        put(back, FILE, APPEND, 8, "!");
+        assertThat(stored()).isEqualTo("NEW FILE!");
+        assertThat(uploads()).doesNotContain("<Upload>");
+    }
+
+    @Test
+    void othersReadAndExtendTheOldFileWhichEndsTheReplacement() throws Exception {
+        begin(ann(), FILE, REPLACE, 0, "NEW F");
+        SftpFiles bob = session(store.gateway, "bob");
+
+        assertThat(bob.read(bob.openForReading(FILE), 0, 10)).asString().isEqualTo("old");
+        put(bob, FILE, APPEND, 3, "er");
+
+        assertThat(stored()).isEqualTo("older");
+        assertThat(ann().describe(FILE).size()).isEqualTo(5);
+    }
+
+    @Test
+    void aWriteThroughS3ARenameAndADeletionEndAReplacement() throws Exception {
+        begin(ann(), FILE, REPLACE, 0, "NEW F");
+        store.pass(Duration.ofSeconds(1));
+        s3.ok("PUT", "/box/file", "old");
+        assertThat(ann().describe(FILE).size()).isEqualTo(3);
+
+        begin(ann(), FILE, REPLACE, 0, "NEW F");
+        ann().rename(FILE, NEW, false);
+        assertThat(ann().describe(NEW).size()).isEqualTo(3);
+
+        begin(ann(), NEW, REPLACE, 0, "NEW F");
+        ann().removeFile(NEW);
+        assertThat(uploads()).doesNotContain("<Upload>");
+    }
+
+    @Test
+    void repeatedAttemptsShareOneRecordWhichTakesNoParts() throws Exception {
+        begin(ann(), FILE, REPLACE, 0, "N");
+        begin(ann(), FILE, REPLACE, 0, "N");
+
+        assertThat(uploads()).containsOnlyOnce("<Upload>");
+        String id = uploads().replaceAll("(?s).*<UploadId>(.*)</UploadId>.*", "$1");
+        assertThat(s3.send("PUT", "/box/file?partNumber=1&uploadId=" + id, "free")
+                        .status())
+                .isEqualTo(404);
+    }
+
+    @Test
+    void theRecordIsFoundBehindOtherUploadsOfTheKey() throws Exception {
+        for (int i = 0; i < 20; i++) {
+            s3.ok("POST", "/box/file?uploads", "");
+        }
+        store.pass(Duration.ofSeconds(1));
+        begin(ann(), FILE, REPLACE, 0, "N");
+
+        assertThat(ann().describe(FILE).size()).isZero();
+    }
+
+    @Test
+    void aFileThatWasOverwrittenInPlaceCanBeChangedAgainButNotContinued() throws Exception {
+        begin(ann(), FILE, IN_PLACE, 0, "NEW F");
+
+        refused(Reason.FAILED, "cannot be resumed", () -> begin(ann(), FILE, APPEND, 0, " FILE"));
+        refused(Reason.FAILED, "cannot be resumed", () -> begin(ann(), FILE, IN_PLACE, 3, " FILE"));
+        put(ann(), FILE, IN_PLACE, 0, "O");
+
+        assertThat(stored()).isEqualTo("Old");
+    }
+
+    @Test
+    void aBrokenAppendIsResumedAtTheStoredSizeAndNoFurther() throws Exception {
+        begin(ann(), FILE, APPEND, 3, "er");
+
+        refused(Reason.FAILED, "cannot be resumed", () -> begin(ann(), FILE, IN_PLACE, 5, "!"));
+        refused(Reason.FAILED, "cannot be resumed", () -> begin(ann(), NEW, APPEND, 5, "!"));
+        put(ann(), FILE, IN_PLACE, ann().describe(FILE).size(), "er!");
+
+        assertThat(stored()).isEqualTo("older!");
+    }
+
+    @Test
+    void holesAreZerosAndAnOverlapIsRefusedAtItsWrite() throws Exception {
+        SftpFiles files = ann();
+        String sparse = begin(files, FILE, REPLACE, 2, "ab");
+        files.truncate(sparse, 5);
+        files.close(sparse);
+        assertThat(stored()).isEqualTo("\0\0ab\0");
+
+        String twice = begin(files, NEW, REPLACE, 2, "ab");
+        refused(Reason.UNSUPPORTED, "written once", () -> files.write(twice, 3, new byte[1]));
+    }
+
+    @Test
+    void policiesNamesAndMissingBucketsRefuseTheOpen() throws Exception {
+        store.set("box", Switch.KEY_NAMING, Choices.KeyNaming.STRICT);
+        s3.ok("PUT", "/box?policy", """
+                {"Version":"2012-10-17","Statement":[{"Effect":"Deny","Principal":"*","Action":"s3:PutObject","Resource":"arn:aws:s3:::box/*",
+                "Condition":{"Null":{"s3:if-none-match":"true"},"Bool":{"s3:ObjectCreationOperation":"true"}}}]}""");
+
+        refused(Reason.DENIED, "Access Denied", () -> ann().openForWriting(FILE, REPLACE));
+        refused(Reason.FAILED, "backslash", () -> ann().openForWriting(new SftpPath("box", "a\\b"), IN_PLACE));
+        refused(Reason.NOT_FOUND, "bucket", () -> ann().openForWriting(new SftpPath("none", "a"), REPLACE));
+        put(ann(), NEW, IN_PLACE, 0, "allowed");
+
+        assertThat(ann().describe(FILE).size()).isEqualTo(3);
+        assertThat(uploads()).doesNotContain("<Upload>");
+    }
+
+    @Test
+    void anAppendToAFileThatCannotBeReadIsRefusedAtItsFirstWrite() throws Exception {
+        store.set("box", Switch.ACCESS_MODE, Choices.AccessMode.WRITE_ONLY);
+
+        assertThatThrownBy(() -> begin(ann(), FILE, APPEND, 3, "er")).hasMessageContaining("cannot be read");
+        put(ann(), FILE, IN_PLACE, 0, "whole");
+    }
+
+    @Test
+    void aQuotaRefusesTheFirstStepThatDoesNotFitAndCountsTheReplacedFile() throws Exception {
+        limit(10, 1);
+        SftpFiles files = ann();
+        refused(Reason.QUOTA, "objects", () -> files.openForWriting(NEW, REPLACE));
+
+        String tooLong = begin(files, FILE, REPLACE, 0, "0123456789");
+        refused(Reason.QUOTA, "bytes", () -> files.write(tooLong, 10, new byte[1]));
+        refused(Reason.QUOTA, "bytes", () -> files.close(tooLong));
+        refused(Reason.QUOTA, "bytes", () -> files.truncate(files.openForWriting(FILE, REPLACE), 11));
+        assertThat(stored()).isEqualTo("old");
+
+        put(ann(), FILE, REPLACE, 0, "0123456789");
+        assertThat(stored()).isEqualTo("0123456789");
+    }
+
+    /** This store has no volumes, so it takes only the objects that fit into the metadata. */
+    @Test
+    void aSizeThatTheProtocolOrTheVolumesCannotTakeIsRefusedAtItsWrite() {
+        refused(Reason.TOO_LARGE, "too large", () -> begin(ann(), NEW, REPLACE, 1L << 40, "x"));
+        refused(Reason.FAILED, "", () -> begin(ann(), NEW, REPLACE, 16 << 10, "x"));
+    }
+
+    @Test
+    void aCheckTellsTheRoomAndStartsNoUpload() throws Exception {
+        limit(10, ANY);
+
+        FakeExchange object = s3.ok("POST", "/box/file?uploads", "", UploadCheck.HEADER, "object=1");
+        FakeExchange parts = s3.ok("POST", "/box/file?uploads", "", UploadCheck.HEADER, "parts=1");
+
+        assertThat(object.headers().first(UploadCheck.ROOM_HEADER)).isEqualTo("10");
+        assertThat(parts.headers().first(UploadCheck.ROOM_HEADER)).isEqualTo("7");
+        assertThat(s3.send("POST", "/box/file?uploads", "", UploadCheck.HEADER, "parts=-1")
+                        .status())
+                .isEqualTo(400);
+        assertThat(s3.send("POST", "/box/file?uploads", "", UploadCheck.HEADER, "object=0", "If-None-Match", "*")
+                        .status())
+                .isEqualTo(412);
+        assertThat(uploads()).doesNotContain("<Upload>");
+    }
+}
