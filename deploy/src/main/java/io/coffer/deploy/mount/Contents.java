@@ -2,6 +2,7 @@ package io.coffer.deploy.mount;
 
 import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.files.FileException.Reason;
+import io.coffer.gateway.api.files.UploadRoom;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -95,11 +96,20 @@ final class Contents {
         return failure.reason() == Reason.CHANGED || failure.reason() == Reason.NOT_FOUND;
     }
 
-    /** Windows announces the length of a copy, and ignores the result of a close. So the last missing write stores the file, and reports a failure. */
-    void write(Node file, long offset, ByteBuffer data) throws IOException {
+    /**
+     * Windows announces the length of a copy, and ignores the result of a close. So the last missing write stores the file, and reports a failure.
+     *
+     * @param checked whether the write must get the refusal that the commit would get, because the client may ignore that one
+     */
+    void write(Node file, long offset, ByteBuffer data, boolean checked) throws IOException {
         try (Held _ = Held.node(file)) {
+            boolean wasClean = file.draft == null;
+            requireNoLostTruncation(file);
             Draft draft = draft(file);
             int length = data.remaining();
+            if (checked) {
+                requireRoom(file, draft, wasClean, offset, offset + length);
+            }
             draft.write(offset, data);
             metrics.of(file).written().add(length);
             file.attributes = file.attributes.withTimes(tree.now(), tree.now());
@@ -120,16 +130,27 @@ final class Contents {
             if (wasClean && length == before.size()) {
                 return;
             }
+            if (length > 0) {
+                requireNoLostTruncation(file);
+            }
             Draft draft = draft(file);
+            boolean done = false;
             try {
                 draft.truncate(length);
+                if (!atOnce) {
+                    requireRoom(file, draft, wasClean, length, length);
+                    if (length == 0 && before.size() > 0) {
+                        table.addTruncation(file.parentId(), file.place.name(), before.etag());
+                    }
+                }
                 file.attributes = before.withTimes(tree.now(), tree.now());
                 if (atOnce) {
                     commit(file);
                 }
+                done = true;
             } finally {
                 // A truncation that has failed must not take effect with a later commit.
-                if (wasClean && file.draft != null && (atOnce || draft.size() != length)) {
+                if (wasClean && file.draft != null && !done) {
                     file.attributes = before;
                     file.draft = null;
                     draft.close();
@@ -138,19 +159,53 @@ final class Contents {
         }
     }
 
+    /** A refusal drops the earlier changes too, because the close would otherwise store a part of the file in the place of the old one. */
+    private void requireRoom(Node file, Draft draft, boolean wasClean, long start, long end) throws IOException {
+        try {
+            draft.requireRoom(start, end);
+        } catch (FileException e) {
+            countFailure(file, e);
+            if (wasClean) {
+                file.draft = null;
+                draft.close();
+            } else {
+                lose(file);
+            }
+            throw isConflict(e) ? Node.stale() : e;
+        }
+    }
+
+    /** A client that has emptied the file, and continues after its changes were lost, would add its bytes to the old content. */
+    private void requireNoLostTruncation(Node file) throws IOException {
+        if (file.draft == null && table.hasTruncation(file.parentId(), file.place.name(), file.attributes.etag())) {
+            throw new FileException(
+                    Reason.FAILED,
+                    "The replacement of '" + file.path()
+                            + "' broke off. Write the whole file again, or rename it to change its old content.");
+        }
+    }
+
+    /** Lets a file's name be changed in place again, after its object was replaced, renamed or deleted. */
+    void forgetTruncation(Node file) throws IOException {
+        table.removeTruncation(file.parentId(), file.place.name());
+    }
+
     void setModified(Node node, Instant time) throws IOException {
         node.requireWritable();
         tree.touch(node, time);
     }
 
     /** The draft of a locked file. */
-    Draft draft(Node file) throws IOException {
+    private Draft draft(Node file) throws IOException {
         file.requireWritable();
         Draft draft = file.draft;
-        if (draft == null) {
-            draft = new Draft(file, table, blocks, spool);
-            file.draft = draft;
-        }
+        return draft != null ? draft : newDraft(file, new UploadRoom(file.export.folders()));
+    }
+
+    /** Gives a locked file its draft. */
+    Draft newDraft(Node file, UploadRoom room) throws IOException {
+        Draft draft = new Draft(file, table, blocks, spool, room);
+        file.draft = draft;
         return draft;
     }
 
@@ -165,6 +220,7 @@ final class Contents {
                 file.attributes = file.attributes.withContent(store(file, draft), draft.size());
                 file.draft = null;
                 draft.close();
+                forgetTruncation(file);
                 tree.publish(file);
             }
         }
@@ -176,14 +232,18 @@ final class Contents {
             metrics.of(file).stored().increment();
             return etag;
         } catch (IOException | RuntimeException e) {
-            metrics.of(file).failed().increment();
-            LOG.warn("share {}: '{}' cannot be stored: {}", file.export.name(), file.path(), e.getMessage());
+            countFailure(file, e);
             if (!(e instanceof FileException refused && isConflict(refused))) {
                 throw e;
             }
             lose(file);
             throw Node.stale();
         }
+    }
+
+    private void countFailure(Node file, Exception failure) {
+        metrics.of(file).failed().increment();
+        LOG.warn("share {}: '{}' cannot be stored: {}", file.export.name(), file.path(), failure.getMessage());
     }
 
     /** The kernel has asked for a commit before, so changes that outlast their last writer could not be stored. */

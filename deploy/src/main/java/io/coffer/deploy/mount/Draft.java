@@ -4,6 +4,7 @@ import static io.coffer.gateway.api.files.FileException.translate;
 
 import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.files.FileException.Reason;
+import io.coffer.gateway.api.files.UploadRoom;
 import io.coffer.gateway.feature.website.ContentTypes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,6 +24,7 @@ final class Draft implements AutoCloseable {
     private final NodeTable table;
     private final Blocks blocks;
     private final Spool spool;
+    private final UploadRoom room;
     private final Ranges written = new Ranges();
 
     /** A part that is written again after it was sent waits for the commit, so that many small changes do not send it many times. */
@@ -38,7 +40,8 @@ final class Draft implements AutoCloseable {
 
     private @Nullable PartUpload upload;
 
-    Draft(Node file, NodeTable table, Blocks blocks, Path directory) throws IOException {
+    Draft(Node file, NodeTable table, Blocks blocks, Path directory, UploadRoom room) throws IOException {
+        this.room = room;
         this.file = file;
         this.table = table;
         this.blocks = blocks;
@@ -68,6 +71,28 @@ final class Draft implements AutoCloseable {
             blocks.read(file.version(), gap.start(), into.slice(origin + (int) (gap.start() - offset), (int)
                     (gap.end() - gap.start())));
         }
+    }
+
+    /** Throws the refusal that the commit would get now, if this range were written too. */
+    void requireRoom(long start, long end) throws FileException {
+        requirePossible(start, end);
+        long wanted = Math.max(size, end);
+        boolean appends = upload == null && kept > 0 && start >= kept && Parts.at(kept) == Parts.at(wanted);
+        boolean inParts = wanted >= Parts.FIRST_BYTES && !appends;
+        if (room.covers(wanted, inParts)) {
+            return;
+        }
+        long sent = 0;
+        if (inParts && upload != null) {
+            upload.settle();
+            sent = upload.bytes();
+        }
+        room.require(
+                file.path(),
+                new UploadRoom.Condition(kept > 0 ? file.version().etag() : null, null),
+                wanted,
+                inParts,
+                sent);
     }
 
     void write(long offset, ByteBuffer data) throws IOException {

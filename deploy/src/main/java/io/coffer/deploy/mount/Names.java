@@ -6,6 +6,7 @@ import io.coffer.gateway.api.files.FileEntry;
 import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.files.FileException.Reason;
 import io.coffer.gateway.api.files.Folders;
+import io.coffer.gateway.api.files.UploadRoom;
 import io.coffer.gateway.feature.website.ContentTypes;
 import java.io.IOException;
 import java.util.stream.Stream;
@@ -35,11 +36,15 @@ final class Names {
             if (folders.find(path).isPresent()) {
                 throw exists(folder);
             }
+            UploadRoom room = new UploadRoom(folders);
+            if (!atOnce) {
+                room.require(path, UploadRoom.Condition.NONE, 0, false, 0);
+            }
             String etag = atOnce ? putEmpty(folder, path) : "";
             Node file = tree.adopt(folder, new FileEntry(name, false, 0, tree.now(), etag));
             try (Held _ = Held.of(file.lock)) {
                 if (!atOnce) {
-                    contents.draft(file);
+                    contents.newDraft(file, room);
                 }
                 tree.publish(file);
             }
@@ -114,6 +119,7 @@ final class Names {
                     throw e;
                 }
             }
+            contents.forgetTruncation(file);
             tree.retire(file, null);
             keep(folder);
         }
@@ -168,6 +174,7 @@ final class Names {
             if (target != null) {
                 tree.retire(target, null);
             }
+            contents.forgetTruncation(source);
             tree.move(source, to, newName);
             if (!from.equals(to)) {
                 keep(from);

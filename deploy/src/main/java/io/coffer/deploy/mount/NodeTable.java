@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -21,13 +22,14 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * Keeps the ids of files and folders across restarts, and the uploads that a crash would leave behind: docs/internals/formats/share.md. A lost row
- * costs a stale handle, never data. Thread-safe.
+ * Keeps the ids of files and folders across restarts, the uploads that a crash would leave behind, and the truncations that it would undo:
+ * docs/internals/formats/share.md. Thread-safe.
  */
 final class NodeTable implements AutoCloseable {
     private static final byte FORMAT = 1;
     private static final byte NODE = 'n';
     private static final byte CHILD = 'c';
+    private static final byte TRUNCATED = 't';
     private static final byte UPLOAD = 'u';
     private static final int FIXED_ROW_BYTES = 44;
     private static final long WRITE_BUFFER_BYTES = 8L << 20;
@@ -121,6 +123,24 @@ final class NodeTable implements AutoCloseable {
             database.syncWal();
             return true;
         });
+    }
+
+    /** Records durably that a client has emptied a file, while the bucket still has the object with this ETag. */
+    void addTruncation(long parent, String name, String etag) throws IOException {
+        put(key(TRUNCATED, parent, name), etag.getBytes(StandardCharsets.UTF_8));
+        sync();
+    }
+
+    boolean hasTruncation(long parent, String name, String etag) throws IOException {
+        return access(
+                () -> Arrays.equals(database.get(key(TRUNCATED, parent, name)), etag.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    void removeTruncation(long parent, String name) throws IOException {
+        byte[] key = key(TRUNCATED, parent, name);
+        if (access(() -> database.get(key) != null)) {
+            delete(key);
+        }
     }
 
     void add(OpenUpload upload) throws IOException {

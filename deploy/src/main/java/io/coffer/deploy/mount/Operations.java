@@ -51,12 +51,15 @@ final class Operations {
         void run(Request request) throws IOException;
     }
 
+    /** @param byNfs is noted at the open, because Samba's threads may write as root */
+    private record Opened(Contents.Handle handle, boolean byNfs) {}
+
     private final Native c;
     private final Tree tree;
     private final Names names;
     private final Contents contents;
     private final Attributes root;
-    private final Map<Long, Contents.Handle> handles = new ConcurrentHashMap<>();
+    private final Map<Long, Opened> handles = new ConcurrentHashMap<>();
     private final AtomicLong lastHandle = new AtomicLong();
 
     Operations(Native c, Tree tree, Contents contents) {
@@ -139,8 +142,8 @@ final class Operations {
     }
 
     /**
-     * Whether a creation or truncation must be stored at once. NFS promises that, and has no close that could report a failure later. Ganesha acts
-     * as root or as the owner, and Samba as its users.
+     * Whether a creation or truncation must be stored at once. NFS promises that, and has no close that could report a failure later. Its clients
+     * report a failed commit, so their writes need no check. Ganesha acts as root or as the owner, and Samba as its users.
      */
     private static boolean isNfs(Request request) {
         return request.user() == 0 || request.user() == Mount.OWNER;
@@ -213,7 +216,7 @@ final class Operations {
 
     private void create(Request request) throws IOException {
         Contents.Handle handle = names.create(tree.node(request.id()), request.name(2), isNfs(request));
-        request.replyCreated(handle.file().id, handle.file().attributes, 4, register(handle));
+        request.replyCreated(handle.file().id, handle.file().attributes, 4, register(handle, request));
     }
 
     private void open(Request request) throws IOException {
@@ -227,21 +230,26 @@ final class Operations {
                 throw e;
             }
         }
-        request.replyOpened(2, register(handle));
+        request.replyOpened(2, register(handle, request));
     }
 
-    private long register(Contents.Handle handle) {
+    private long register(Contents.Handle handle, Request request) {
         long number = lastHandle.incrementAndGet();
-        handles.put(number, handle);
+        handles.put(number, new Opened(handle, isNfs(request)));
         return number;
     }
 
     private Contents.Handle handle(Request request, int fileInfo) {
+        return opened(request, fileInfo).handle();
+    }
+
+    private Opened opened(Request request, int fileInfo) {
         return Objects.requireNonNull(handles.get(request.handle(fileInfo)));
     }
 
     private void write(Request request) throws IOException {
-        contents.write(handle(request, 5).file(), request.number(4), request.bytes(2));
+        Opened opened = opened(request, 5);
+        contents.write(opened.handle().file(), request.number(4), request.bytes(2), !opened.byNfs());
         request.replyWritten(request.number(3));
     }
 
@@ -260,7 +268,8 @@ final class Operations {
     }
 
     private void release(Request request) throws IOException {
-        contents.release(Objects.requireNonNull(handles.remove(request.handle(2))));
+        contents.release(
+                Objects.requireNonNull(handles.remove(request.handle(2))).handle());
         request.reply(0);
     }
 

@@ -117,6 +117,13 @@ final class PartUpload {
         failed.set(null);
     }
 
+    /** The bytes of the parts that were sent, if all of them are full. */
+    long bytes() {
+        return parts.keySet().stream()
+                .mapToLong(part -> Parts.start(part + 1) - Parts.start(part))
+                .sum();
+    }
+
     boolean has(int part) {
         return parts.containsKey(part);
     }

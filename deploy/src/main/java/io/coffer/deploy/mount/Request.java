@@ -44,7 +44,7 @@ final class Request implements AutoCloseable {
     private static final int IO_BYTES = 1 << 20;
 
     /** The kernel keeps the names of folders for this long. It keeps neither those of files nor any attributes. */
-    private static final double FOLDER_SECONDS = 1;
+    static final double FOLDER_SECONDS = 1;
 
     /** A bucket has no size, and clients refuse to copy more than the free space. */
     private static final long CLAIMED_BYTES = 1L << 50;

@@ -172,7 +172,7 @@ final class MountFixture implements AutoCloseable {
     }
 
     void write(Node file, long offset, String text) throws IOException {
-        contents.write(file, offset, StandardCharsets.UTF_8.encode(text));
+        contents.write(file, offset, StandardCharsets.UTF_8.encode(text), false);
     }
 
     String read(Node file) throws IOException {

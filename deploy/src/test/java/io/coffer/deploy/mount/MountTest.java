@@ -65,7 +65,7 @@ final class MountTest {
     }
 
     private void write(Node file, byte[] bytes, int start, int end) throws IOException {
-        m.contents.write(file, start, ByteBuffer.wrap(bytes, start, end - start));
+        m.contents.write(file, start, ByteBuffer.wrap(bytes, start, end - start), false);
     }
 
     @Test
@@ -203,7 +203,7 @@ final class MountTest {
                 byte[] data = noise(random.nextInt(12) == 0 ? PART + 6000 : random.nextInt(1, 2000));
                 model = Arrays.copyOf(model, Math.max(model.length, at + data.length));
                 System.arraycopy(data, 0, model, at, data.length);
-                m.contents.write(file, at, ByteBuffer.wrap(data));
+                m.contents.write(file, at, ByteBuffer.wrap(data), step % 2 == 0);
             }
             int from = Math.min(model.length, Math.max(0, random.nextInt(3) * PART - 4000));
             assertThat(m.contents.read(file, from, 8000))
@@ -257,6 +257,83 @@ final class MountTest {
         m.failing = _ -> true;
         m.write(file, 2, "cd");
         refused(Reason.FAILED, () -> m.write(file, 0, "ab"));
+    }
+
+    @Test
+    void aRefusalReachesAnSmbClientBeforeItsCloseAndLeavesTheOldFile() throws IOException {
+        m.put("file", "old");
+        m.put("begun", "old");
+        Node begun = m.find("begun");
+        m.contents.truncate(begun, 0, false);
+        m.s3.putBucketPolicy(put -> put.bucket(m.bucket).policy("""
+                {"Version":"2012-10-17","Statement":[{"Effect":"Deny","Principal":"*","Action":"s3:PutObject","Resource":"arn:aws:s3:::%s/*"}]}
+                """.formatted(m.bucket)));
+
+        refused(Reason.DENIED, () -> create(m.top, "new"));
+        refused(Reason.DENIED, () -> m.contents.truncate(m.find("file"), 0, false));
+        refused(Reason.DENIED, () -> m.contents.write(m.find("file"), 3, ByteBuffer.allocate(1), true));
+        refused(Reason.DENIED, () -> m.contents.write(begun, PART, ByteBuffer.allocate(1), true));
+
+        m.s3.deleteBucketPolicy(delete -> delete.bucket(m.bucket));
+        refused(Reason.CHANGED, () -> m.contents.commit(begun));
+        m.contents.write(m.find("file"), 3, ByteBuffer.wrap(new byte[] {'!'}), true);
+        m.contents.commit(m.find("file"));
+        assertThat(m.list(m.top)).containsExactly("begun", "file");
+        assertThat(List.of(m.get("begun"), m.get("file"))).containsExactly("old", "old!");
+        assertThat(m.openUploads()).isZero();
+    }
+
+    @Test
+    void aReplacementThatARestartHasLostIsNotContinuedOnTheOldFile() throws IOException {
+        for (String name : List.of("again", "renamed")) {
+            m.put(name, "old");
+            m.contents.truncate(m.find(name), 0, false);
+            m.write(m.find(name), 0, "NEW F");
+        }
+
+        m.restart();
+
+        Node file = m.find("again");
+        refused(Reason.FAILED, () -> m.write(file, 5, "ILE"));
+        refused(Reason.FAILED, () -> m.contents.truncate(file, 8, false));
+        assertThat(m.read(file)).isEqualTo("old");
+        m.contents.truncate(file, 0, false);
+        m.write(file, 0, "old");
+        m.contents.commit(file);
+        m.names.rename(m.top, "renamed", m.top, "other", false);
+        m.names.rename(m.top, "other", m.top, "renamed", false);
+        for (String name : List.of("again", "renamed")) {
+            m.write(m.find(name), 3, "er");
+            m.contents.commit(m.find(name));
+            assertThat(m.get(name)).isEqualTo("older");
+        }
+    }
+
+    /** docs/use/shares.md promises 3 seconds and a millisecond for each entry. The kernel's cache of folders takes its part of them. */
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aChangeThroughS3ShowsWithinThePromisedTime(boolean listed) throws IOException {
+        m.put("folder/replaced", "old");
+        m.put("folder/deleted", "old");
+        Node folder = m.find("folder");
+        if (listed) {
+            m.list(folder);
+        }
+        m.find("folder/replaced");
+        m.find("folder/deleted");
+        m.put("folder/replaced", "newer");
+        m.put("folder/added", "");
+        m.s3.deleteObject(delete -> delete.bucket(m.bucket).key("top/folder/deleted"));
+
+        // Using the old answers must not renew them.
+        Duration promised = Duration.ofSeconds(3).plusMillis(2).minusMillis((long) (Request.FOLDER_SECONDS * 1000));
+        m.pass(promised.dividedBy(2));
+        assertThat(m.find("folder/replaced").attributes.size()).isEqualTo(3);
+        m.pass(promised.dividedBy(2));
+
+        assertThat(m.find("folder/replaced").attributes.size()).isEqualTo(5);
+        refused(Reason.NOT_FOUND, () -> m.find("folder/deleted"));
+        assertThat(m.list(folder)).containsExactly("added", "replaced");
     }
 
     @Test

@@ -299,7 +299,9 @@ class SharesIT {
         Path beyond = Files.write(temp.resolve("beyond"), new byte[5000]);
         for (Path file : List.of(beyond, large)) {
             FileGateway.Result refused = gateway.smb("limited", "put " + file + " " + file.getFileName());
-            assertThat(refused.output()).contains("NT_STATUS_DISK_FULL");
+            assertThat(refused.output())
+                    .as("Windows would ignore the refusal of a close")
+                    .contains("cli_push returned NT_STATUS_DISK_FULL");
         }
         await().untilAsserted(
                         () -> assertThat(gateway.smb("limited", "ls").require()).doesNotContain("beyond", "large"));
@@ -337,7 +339,7 @@ class SharesIT {
                 {"Version":"2012-10-17","Statement":[{"Effect":"Deny","Principal":"*","Action":["s3:PutObject","s3:DeleteObject"],"Resource":"arn:aws:s3:::%s/top/denied/*"}]}
                 """.formatted(bucket)));
         assertThat(gateway.smb("files", "put " + small + " denied/file").output())
-                .contains("NT_STATUS_ACCESS_DENIED");
+                .contains("NT_STATUS_ACCESS_DENIED opening");
         assertThat(gateway.smb("files", "del denied/file").output()).contains("NT_STATUS_ACCESS_DENIED");
         assertThat(gateway.nfs("nfs-cp", small.toString(), gateway.nfsUrl("files/denied/other"))
                         .output())
