@@ -144,16 +144,14 @@ final class Checks {
                     .orElse(null);
             left.remove(found);
             if (found == null || !found.isReadable() || !found.matches(version)) {
-                findings.add(new Finding(
+                findings.add(Finding.of(
                         Promise.BYTES,
                         key,
-                        version,
-                        found,
                         "#" + version.serial() + (found == null ? " is missing" : " differs") + both));
             }
         }
-        left.forEach(extra -> findings.add(
-                new Finding(Promise.DELETIONS, key, null, extra, extra.listed().id() + " should not exist" + both)));
+        left.forEach(extra ->
+                findings.add(Finding.of(Promise.DELETIONS, key, extra.listed().id() + " should not exist" + both)));
         if (findings.isEmpty()) {
             findings.add(Finding.of(Promise.BYTES, key, "the versions are out of order" + both));
         }
@@ -365,11 +363,8 @@ final class Checks {
                     lostInTiers.add(seen.listed());
                 }
                 if (seen.isReadable() != (verdict == null)) {
-                    scene.report(new Finding(
+                    scene.report(Finding.of(
                             Promise.VERIFY,
-                            null,
-                            null,
-                            seen,
                             "%s/%s is %s, and its verdict is %s"
                                     .formatted(
                                             bucket, seen.listed().key(), seen, Objects.toString(verdict, "not LOST"))));

@@ -111,7 +111,7 @@ enum Deployment {
 
     private static final String ROLES = "COFFER_ROLES";
 
-    /** It is added to every seed, so that the short runs of the two forms differ, and have the faults and steps of adoptions that the known failures need. */
+    /** It is added to every seed, so that the short runs of the two forms differ. */
     final long firstSeed;
 
     Deployment(long firstSeed) {

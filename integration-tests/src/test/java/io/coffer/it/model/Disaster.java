@@ -130,11 +130,9 @@ final class Disaster {
             String text = reason.isEmpty()
                     ? "The store had no reason to release it"
                     : "It was deleted and " + reason + ", but the restore has not reported it";
-            scene.report(new Finding(
+            scene.report(Finding.of(
                     reason.isEmpty() ? Promise.BYTES : Promise.RESTORE,
                     key,
-                    version,
-                    seen,
                     "after the restore, #" + version.serial() + " is " + seen + ". " + text));
         }
     }

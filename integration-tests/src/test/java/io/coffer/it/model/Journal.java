@@ -10,20 +10,16 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The record of a run: everything that was done, and the promises that were broken. Thread-safe. */
 final class Journal {
-    private static final boolean IS_STRICT = Boolean.getBoolean("coffer.model.strict");
     private static final int SHOWN_FINDINGS = 12;
 
     /** An action that was tried this often must have succeeded once. */
@@ -36,7 +32,6 @@ final class Journal {
     private final Set<String> work = new TreeSet<>();
     private final Map<String, Tally> tallies = new TreeMap<>();
     private final List<String> failures = new ArrayList<>();
-    private final Map<KnownFailure, Finding> known = new EnumMap<>(KnownFailure.class);
 
     private record Tally(int succeeded, int tried) {
         Tally plus(Tally more) {
@@ -75,14 +70,9 @@ final class Journal {
         WORK.matcher(metrics).results().forEach(counter -> work.add(counter.group(1)));
     }
 
-    /** @param cause null unless the finding fits a known failure */
-    synchronized void found(Finding finding, @Nullable KnownFailure cause) {
-        note((cause == null ? "FAILURE " : "KNOWN FAILURE " + cause + " ") + finding);
-        if (cause == null) {
-            failures.add(finding.toString());
-        } else {
-            known.putIfAbsent(cause, finding);
-        }
+    synchronized void found(Finding finding) {
+        note("FAILURE " + finding);
+        failures.add(finding.toString());
     }
 
     synchronized void requireNoFailure() {
@@ -97,18 +87,11 @@ final class Journal {
         String sums = "Succeeded and tried: " + tallies + "\nBackground work: " + work;
         note(sums);
         System.out.println(sums);
-        for (KnownFailure cause : KnownFailure.values()) {
-            System.out.println(
-                    "Known failure " + cause + ": " + Objects.toString(known.get(cause), "not met in this run"));
-        }
         assertThat(tallies)
                 .as("the actions")
                 .allSatisfy((action, tally) -> assertThat(tally.succeeded > 0 || tally.tried < ENOUGH_ATTEMPTS)
                         .as("%s has succeeded once", action)
                         .isTrue());
         assertThat(work).as("the background work").contains("conversion_rewritten_bytes", "tier_written_bytes");
-        if (IS_STRICT) {
-            assertThat(known).as("the known failures").isEmpty();
-        }
     }
 }

@@ -20,9 +20,6 @@ final class Key {
     /** Whether a change since the last check may not have reached the other site yet. */
     boolean isReplicating;
 
-    /** Whether a known failure has spoiled it, so that it is no longer used or checked. */
-    volatile boolean isAbandoned;
-
     /** The kinds of event that its changes must have caused, oldest first. An optional one ends with a question mark. */
     final List<String> events = new ArrayList<>();
 

@@ -49,7 +49,7 @@ final class Model {
 
     /** All keys but the abandoned ones. */
     Stream<Key> keys() {
-        return buckets.stream().flatMap(bucket -> bucket.keys.stream()).filter(key -> !key.isAbandoned);
+        return buckets.stream().flatMap(bucket -> bucket.keys.stream());
     }
 
     /** Notes a change before its request is sent. */

@@ -26,10 +26,7 @@ record Observation(Map<Bucket, Map<String, List<Seen>>> buckets) {
 
     /** The observed keys of the model, without the abandoned ones. */
     List<Key> keys() {
-        return buckets.keySet().stream()
-                .flatMap(bucket -> bucket.keys.stream())
-                .filter(key -> !key.isAbandoned)
-                .toList();
+        return buckets.keySet().stream().flatMap(bucket -> bucket.keys.stream()).toList();
     }
 
     List<Seen> of(Key key) {

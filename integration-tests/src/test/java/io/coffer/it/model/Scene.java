@@ -128,17 +128,9 @@ final class Scene implements AutoCloseable {
         journal.note("the clock moves by " + step + " to " + clock.now());
     }
 
-    /** Records a broken promise. The run ends at the next {@link Journal#requireNoFailure}, unless the failure is known. */
+    /** Records a broken promise. The run ends at the next {@link Journal#requireNoFailure}. */
     void report(Finding finding) {
-        KnownFailure cause = Stream.of(KnownFailure.values())
-                .filter(known -> known.explains(finding, this))
-                .findFirst()
-                .orElse(null);
-        journal.found(finding, cause);
-        if (cause != null && finding.key() != null) {
-            finding.key().isAbandoned = true;
-            finding.key().twin().ifPresent(twin -> twin.isAbandoned = true);
-        }
+        journal.found(finding);
     }
 
     /** The number of times that a process of the store was started. */

@@ -76,7 +76,7 @@ final class Thief {
                         || !seen.isReadable()
                         || !seen.matches(version.withLock(
                                 version.lock().withLegalHold(false).withoutEventHold()))) {
-                    scene.report(new Finding(Promise.LOCKS, key, version, seen, version + " has become " + seen));
+                    scene.report(Finding.of(Promise.LOCKS, key, version + " has become " + seen));
                 } else if (!seen.isInRemoteTier()) {
                     inCluster.add(seen);
                 }
