@@ -222,6 +222,33 @@ class AdoptionIT {
         assertThat(texts(store, bucket)).containsExactly("original 1", "twin 1");
     }
 
+    /** The write-back repeats the newer version of the old store, so that it stays the current one there. */
+    @Test
+    void theRepeatedCopyOfAnAdoptedVersionIsNotAdopted(Store store) {
+        String old = versioned(store);
+        String bucket = store.newBucket();
+        try (Store mover = user(store, "{'Effect':'Allow','Action':'s3:*','Resource':'*'}")) {
+            adopt(store, bucket, mover, old, 0);
+            String onlyWithClass = """
+                    {"Version":"2012-10-17","Statement":[{"Effect":"Deny","Principal":"*","Action":"s3:PutObject",
+                    "Resource":"arn:aws:s3:::%s/*","Condition":{"Null":{"s3:x-amz-storage-class":"true"}}}]}""";
+            store.s3().putBucketPolicy(put -> put.bucket(old).policy(onlyWithClass.formatted(old)));
+            put(store, bucket, "key", "here");
+            ok(store.request("PUT", "/" + old + "/key")
+                    .header("x-amz-storage-class", "STANDARD")
+                    .body("later")
+                    .send());
+            command(store, 0, "adopt prove " + bucket);
+            store.s3().deleteBucketPolicy(delete -> delete.bucket(old));
+            awaitState(store, bucket, "current");
+            assertThat(texts(store, old)).containsExactly("key later", "key here", "key later");
+
+            command(store, 0, "adopt finish " + bucket);
+
+            assertThat(texts(store, bucket)).containsExactly("key later", "key here");
+        }
+    }
+
     @Test
     void aWriteBackKeepsAnObjectThatIsReplacedAtTheOldStoreDuringItsCopy(Store store) {
         String old = store.newBucket();

@@ -49,6 +49,10 @@ class EarlierAdoptionIT {
             try (StoreProcess process = StoreProcess.start(List.of(directory));
                     Store store = connect(process, line)) {
                 for (String bucket : BUCKETS) {
+                    assertThat(send(store, "POST", route(bucket) + "/finish", Map.of())
+                                    .status())
+                            .as("with the proof of the earlier release")
+                            .isEqualTo(400);
                     assertThat(prove(store, bucket).path("failed"))
                             .singleElement()
                             .asString()

@@ -151,10 +151,11 @@ public final class ReplicationDestination {
         return !hasArrived(receipt(version)) && (isOwn(version) || (kind != Kind.WRITE_BACK && isResent(version)));
     }
 
+    /** Release 0.3.0 noted a failed resynchronisation with the former copy, so a copy marks an arrival only if a change may have failed. */
     private boolean hasArrived(Provenance.@Nullable Receipt receipt) {
         return receipt != null
                 && receipt.generation() == generation.millis()
-                && (receipt.isComplete() || receipt.copy() != null);
+                && (receipt.isComplete() || (receipt.copy() != null && receipt.revision() > 0));
     }
 
     public Provenance.@Nullable Receipt receipt(ObjectVersion version) {

@@ -107,10 +107,16 @@ public final class ObjectReader {
         return new SourceBody(pieces(bucket, key, found, keys, null), found.length());
     }
 
-    /** The bytes of exactly these runs, which are not decrypted; close it. */
-    SourceBody stored(ObjectReply runs) {
-        return new SourceBody(
-                new ObjectPieces(runs, (_, _) -> List.of(), new ReadAhead(extents, share), null, null), runs.length());
+    /** The bytes of exactly these runs, which are not decrypted; close it. A lost restored copy fails the read, and is fetched for the next attempt. */
+    SourceBody stored(Bucket bucket, ObjectReply runs) {
+        ObjectPieces.MoreRuns none = (_, hasFailed) -> {
+            if (hasFailed && isArchived(runs)) {
+                new Restores(metadata)
+                        .repair(bucket, runs.version().key(), runs.version().version());
+            }
+            return List.of();
+        };
+        return new SourceBody(new ObjectPieces(runs, none, new ReadAhead(extents, share), null, null), runs.length());
     }
 
     private ObjectPieces pieces(

@@ -249,8 +249,9 @@ final class Shipments {
         }
         boolean compressed = runs.stream()
                 .anyMatch(run -> run instanceof DataRun.ExtentRun(ExtentSlice slice) && slice.isCompressed());
-        try (SourceBody body =
-                sealed ? versions.sealed(source, runs) : reader.source(to.from(), source.key(), found, null)) {
+        try (SourceBody body = sealed
+                ? versions.sealed(to.from(), source, runs)
+                : reader.source(to.from(), source.key(), found, null)) {
             return sealed
                     ? writer.writeSealed(
                             to.bucket(),

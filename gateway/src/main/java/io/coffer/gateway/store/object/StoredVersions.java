@@ -116,18 +116,20 @@ public final class StoredVersions {
 
     /** The stored bytes of some runs, as {@link SealedRun} describes them. Close the stream. */
     public InputStream openSealed(Bucket bucket, ObjectVersion version, List<DataRun> runs) {
-        return stream(sealed(version, runs));
+        return stream(sealed(bucket, version, runs));
     }
 
-    SourceBody sealed(ObjectVersion version, List<DataRun> runs) {
+    SourceBody sealed(Bucket bucket, ObjectVersion version, List<DataRun> runs) {
         List<DataRun> stored = runs.stream()
                 .<DataRun>map(run -> switch (run) {
                     case DataRun.InlineRun inline -> new DataRun.InlineRun(inline.bytes());
                     case DataRun.ExtentRun(ExtentSlice slice) -> new DataRun.ExtentRun(slice.stored());
                 })
                 .toList();
-        return reader.stored(new ObjectReply(
-                version, 0, stored.stream().mapToLong(DataRun::length).sum(), stored));
+        return reader.stored(
+                bucket,
+                new ObjectReply(
+                        version, 0, stored.stream().mapToLong(DataRun::length).sum(), stored));
     }
 
     private static InputStream stream(SourceBody body) {

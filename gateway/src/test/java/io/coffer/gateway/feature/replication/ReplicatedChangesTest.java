@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.time.ManualTime;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.replication.link.Peer;
@@ -71,6 +72,16 @@ class ReplicatedChangesTest {
         send(east, north);
         assertThat(west.versions()).isEmpty();
         assertThat(version(north).attributes().lock().hold()).isTrue();
+    }
+
+    @Test
+    void aFailedResynchronisationThatAnEarlierReleaseHasNotedIsStillOwed() throws Exception {
+        ReplicationDestination destination = east.statuses().getFirst().destination();
+        east.site()
+                .objects()
+                .replicas()
+                .note(east.bucket(), List.of(destination.failureOf(version(east), "former copy")), List.of());
+        assertThat(destination.isOwed(version(east))).isTrue();
     }
 
     @Test

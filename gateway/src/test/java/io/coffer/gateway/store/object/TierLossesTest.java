@@ -25,6 +25,8 @@ import io.coffer.gateway.store.tier.Restores;
 import io.coffer.gateway.store.tier.TierObject;
 import io.coffer.gateway.store.tier.TierState;
 import io.coffer.metaserver.memory.Interceptor;
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -236,6 +238,28 @@ class TierLossesTest extends RewriteFixture {
         assertThat(store.chunks()).isZero();
         restores.repair(bucket, "k", head("k").version());
         assertThat(tiers.usage(0)).as("a repair begins no restore").isEqualTo(TierUsage.NONE);
+    }
+
+    @Test
+    void aFailedReadOfStoredBytesHasTheLostCopyFetchedAgain() throws Exception {
+        putCold("k");
+        restore("k");
+        lose(slices(bucket, "k").getFirst());
+        assertThatThrownBy(() -> storedBytes("k")).isInstanceOf(IOException.class);
+
+        finish(restorer);
+
+        assertThat(storedBytes("k")).hasSize(100_000);
+    }
+
+    /** As replication reads a version under a customer's key. */
+    private byte[] storedBytes(String key) throws Exception {
+        StoredVersions versions = new StoredVersions(metadata, reader);
+        ObjectVersion version = head(key);
+        try (InputStream bytes =
+                versions.openSealed(bucket, version, versions.runs(bucket, version, 0, version.size()))) {
+            return bytes.readAllBytes();
+        }
     }
 
     @Test

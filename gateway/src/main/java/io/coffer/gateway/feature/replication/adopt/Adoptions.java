@@ -55,6 +55,7 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
     private final Site site;
     private final Replications replications;
     private final ChangeLogs logs;
+    private final long startedNanos = System.nanoTime();
 
     /**
      * @param failure the reason why the passes make no progress; empty while they do
@@ -254,7 +255,19 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
         require(
                 answer != null && answer.provesAll() && status.failure().isEmpty(),
                 "The last pass has not proved every object yet.");
+        if (mayHaveEarlierProof(status.adoption())) {
+            prove(bucket);
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST,
+                    "The proof may be that of an earlier release, which could leave objects out. Try again after the pass that begins now.");
+        }
         change(bucket, adoption -> adoption.with(Adoption.Stage.FINISHING, adoption.askedMillis()));
+    }
+
+    /** A pass does not record its release, so an adoption from before cluster version 7 needs one that was asked for since this process started. */
+    private boolean mayHaveEarlierProof(Adoption adoption) {
+        long uptimeMillis = Duration.ofNanos(System.nanoTime() - startedNanos).toMillis();
+        return !adoption.notesWrites() && site.metadata().idClock().millis() - adoption.askedMillis() > uptimeMillis;
     }
 
     /**

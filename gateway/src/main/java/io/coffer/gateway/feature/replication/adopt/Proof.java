@@ -79,9 +79,11 @@ record Proof(OldBucket old, OldListing.Listed listed) {
             return old.seen(SourceEntry.writtenSize(key, listed.size())) != null;
         }
         ObjectVersion original = find(exact(origin));
-        return original == null
-                ? old.seen(SourceEntry.writtenVersion(key, origin)) != null
-                : !isAdopted(original) && original.size() == listed.size();
+        if (original != null && original.size() != listed.size()) {
+            return false;
+        }
+        // The write-back also copies an adopted version, if an older one would otherwise hide it at the old store.
+        return (original != null && !isAdopted(original)) || old.seen(SourceEntry.writtenVersion(key, origin)) != null;
     }
 
     /**
