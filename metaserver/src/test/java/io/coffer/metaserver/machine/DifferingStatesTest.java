@@ -4,15 +4,24 @@ import static io.coffer.metaserver.machine.TestGroup.PARTITION;
 import static io.coffer.metaserver.machine.TestGroup.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.RequestId;
+import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Command;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.DeleteTarget;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.tier.TierCommand;
+import io.coffer.common.metadata.tier.VersionRestore;
 import io.coffer.metaserver.command.ChangesHash;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.Difference;
@@ -199,5 +208,21 @@ final class DifferingStatesTest {
                 Versioning.ENABLED,
                 TestGroup.OWNER));
         assertThat(leader.changes()).isEqualTo(new ChangesHash(1, 0, 7, -234_610_361_707_371_986L));
+    }
+
+    /** The hash is that of release 0.3.0. It includes a row that is written with the bytes that it had. */
+    @Test
+    void aCompletedRestoreHasTheHashOfTheEarlierRelease() throws RefusedException {
+        apply(new RaiseGroupVersion(KnownVersions.DISK_FAULTS));
+        apply(put("key", "cold", WriteCondition.NONE, Versioning.ENABLED));
+        VersionId version = leader.answer(
+                        new ObjectQuery.GetObject(PARTITION, "key", VersionSelector.LATEST, Window.NONE))
+                .version()
+                .version();
+        VersionRestore restore = new VersionRestore(TestGroup.BUCKET, "key", version, 1, 2 * NOW);
+        apply(new TierCommand.BeginRestore(PARTITION, restore));
+        apply(new TierCommand.FinishRestore(PARTITION, restore));
+
+        assertThat(leader.changes()).isEqualTo(new ChangesHash(1, 0, 8, -4_485_684_063_969_524_672L));
     }
 }

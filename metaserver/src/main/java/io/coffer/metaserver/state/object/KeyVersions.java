@@ -167,9 +167,10 @@ public final class KeyVersions {
         log(kind, version, 0);
     }
 
-    /** Logs the completed restore of a version. */
+    /** Logs the completed restore of a version. Release 0.3.0 writes its row again, and members compare the hashes of their writes. */
     void logRestored(StoredVersion version, long untilMillis) {
         log(ObjectChange.Kind.RESTORE_COMPLETED, version, untilMillis);
+        store(version);
     }
 
     private void log(ObjectChange.Kind kind, StoredVersion version, long restoredUntilMillis) {
