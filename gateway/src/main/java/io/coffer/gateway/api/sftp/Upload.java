@@ -240,7 +240,8 @@ final class Upload implements SftpFiles.Handle {
                         : early.lastKey() + early.lastEntry().getValue().length)) {
             throw outOfOrder();
         }
-        if (wanted != size) {
+        // A truncated file only shows as empty, and the bucket still has its old bytes.
+        if (wanted != size || target.is(Kind.TRUNCATED)) {
             requireRoom(wanted);
             changed = true;
         }

@@ -162,6 +162,28 @@ class SftpUploadsTest {
     }
 
     @Test
+    void aFileThatOnlyShowsAsEmptyIsEmptiedByItsPath() throws Exception {
+        begin(ann(), FILE, REPLACE, 0, "NEW F");
+
+        ann().truncate(FILE, 0);
+
+        assertThat(stored()).isEmpty();
+    }
+
+    /** This is how scp copies an empty file. */
+    @Test
+    void aFileThatOnlyShowsAsEmptyIsEmptiedByItsHandle() throws Exception {
+        begin(ann(), FILE, REPLACE, 0, "NEW F");
+        SftpFiles back = ann();
+
+        String handle = back.openForWriting(FILE, IN_PLACE);
+        back.truncate(handle, 0);
+        back.close(handle);
+
+        assertThat(stored()).isEmpty();
+    }
+
+    @Test
     void repeatedAttemptsShareOneRecordWhichTakesNoParts() throws Exception {
         begin(ann(), FILE, REPLACE, 0, "N");
         begin(ann(), FILE, REPLACE, 0, "N");
