@@ -157,11 +157,21 @@ final class MetaCluster implements AutoCloseable {
     void start(int number, Path at) throws IOException {
         Host host = hosts.get(number);
         if (host == null) {
+            awaitFoundation();
             host = new Host(number);
             hosts.put(number, host);
         }
         host.server =
                 open(host.node, number, host.rpcPort, host.raftPort, seeds(), at, settings, versions, dismissals::add);
+    }
+
+    /** A real node needs a token of the founded cluster. One that registered earlier could keep the cluster at version 1, which splits no group. */
+    private void awaitFoundation() {
+        MetaServer founder = hosts.size() == 1 && hosts.containsKey(0) ? server(0) : null;
+        if (founder != null) {
+            await().atMost(GIVE_UP)
+                    .until(() -> founder.watch().current().nodes().containsKey(node(0)));
+        }
     }
 
     /** The first one founds the cluster. */
