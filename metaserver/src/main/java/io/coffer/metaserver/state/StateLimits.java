@@ -108,6 +108,9 @@ public final class StateLimits {
     /** The same for all logs of a group. */
     public static final int MAX_SET_ASIDE_IN_GROUP = 20_000;
 
+    /** Changes of one log that one consumer may set aside even if others have filled the group. */
+    public static final int ASSURED_SET_ASIDE = 10;
+
     /** Bytes of a change that is set aside: a message that has the longest key three times, with escapes. */
     public static final int MAX_SET_ASIDE_BYTES = 32 << 10;
 

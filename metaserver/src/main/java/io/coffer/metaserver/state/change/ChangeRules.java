@@ -114,8 +114,9 @@ public final class ChangeRules {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "the change is too large, or is not in the log");
         }
         if (number > cursor.position()) {
-            if (log.setAsideBy(c.consumer()) >= StateLimits.MAX_SET_ASIDE
-                    || BucketLog.totals(tx).setAside() >= StateLimits.MAX_SET_ASIDE_IN_GROUP) {
+            boolean groupIsFull = BucketLog.totals(tx).setAside() >= StateLimits.MAX_SET_ASIDE_IN_GROUP;
+            if (log.setAsideBy(c.consumer())
+                    >= (groupIsFull ? StateLimits.ASSURED_SET_ASIDE : StateLimits.MAX_SET_ASIDE)) {
                 throw new RefusedException(Refusal.ENTITY_IN_USE, "too many changes are set aside");
             }
             log.setAside(tx, stamp, c.consumer(), c.change());

@@ -36,6 +36,7 @@ import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.Snapshot;
@@ -45,6 +46,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -320,8 +322,12 @@ class ChangeRulesTest {
     }
 
     private void setAside(String consumer, long number) throws RefusedException {
-        group.tell(new ChangeCommand.SetChangeAside(
-                BUCKET, consumer, GATEWAY, new RefusedChange(number, "key", ByteBuffer.allocate(1))));
+        group.tell(aside(BUCKET, consumer, number));
+    }
+
+    private static ChangeCommand.SetChangeAside aside(BucketId bucket, String consumer, long number) {
+        return new ChangeCommand.SetChangeAside(
+                bucket, consumer, GATEWAY, new RefusedChange(number, "key", ByteBuffer.allocate(1)));
     }
 
     @Test
@@ -353,6 +359,34 @@ class ChangeRulesTest {
                 .isEmpty();
         assertThat(due(Long.MAX_VALUE))
                 .isEqualTo(new ChangeLogsReply(ChangeTotals.EMPTY, List.of(), ByteBuffer.allocate(0)));
+    }
+
+    @Test
+    void aConsumerKeepsItsShareWhenOthersHaveFilledTheGroup() throws RefusedException {
+        group.tell(new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+        for (int i = 0; i < StateLimits.MAX_SET_ASIDE_IN_GROUP / StateLimits.MAX_SET_ASIDE / 10; i++) {
+            PartitionRef other = new PartitionRef(new BucketId(100 + i), new PartitionId(100 + i), 1);
+            group.tell(new PartitionCommand.OpenPartition(
+                    other.bucket(), new Partition(other.partition(), "", "", TestGroup.GROUP, 1)));
+            String[] consumers = "0123456789".split("", 10);
+            subscribe(other, consumers);
+            write(other, StateLimits.MAX_SET_ASIDE);
+            for (String consumer : consumers) {
+                List<CommandBatch.Envelope> commands = LongStream.rangeClosed(1, StateLimits.MAX_SET_ASIDE)
+                        .mapToObj(number ->
+                                new CommandBatch.Envelope(group.request(), aside(other.bucket(), consumer, number)))
+                        .toList();
+                group.apply(new CommandBatch(group.nowMillis() * 1000, 0, commands));
+            }
+        }
+        assertThat(due(0).totals().setAside()).isEqualTo(StateLimits.MAX_SET_ASIDE_IN_GROUP);
+
+        subscribe("hook");
+        write(PARTITION, 11);
+        for (int number = 1; number <= 10; number++) {
+            setAside("hook", number);
+        }
+        assertThat(refusal(() -> setAside("hook", 11))).isEqualTo(Refusal.ENTITY_IN_USE);
     }
 
     @Test
