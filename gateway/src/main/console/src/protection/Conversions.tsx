@@ -18,13 +18,7 @@ const REFRESH_MILLIS = 5000;
 
 function ConversionState({ conversion }: { conversion: Conversion }) {
   if (conversion.state === "DONE") return <State tone="good">{t.converted}</State>;
-  if (conversion.state === "PARTIAL") {
-    return (
-      <div title={t.lockedStay(bytes(conversion.lockedBytes))}>
-        <State tone="warning">{t.partlyConverted}</State>
-      </div>
-    );
-  }
+  if (conversion.state === "PARTIAL") return <State tone="warning">{t.partlyConverted}</State>;
   if (conversion.problem) return <State tone="warning">{t.blocked}</State>;
   const { scannedBytes, totalBytes } = conversion;
   // The bucket may have shrunk since its objects were checked.
@@ -57,6 +51,7 @@ export function Conversions({ policies }: { policies: string[] }) {
   const [dialog, open] = useDialog();
   const conversions = useAdmin("get", "/v1/protection/conversions", {}, { refetchInterval: REFRESH_MILLIS });
   const blocked = conversions.data?.items.filter(({ state }) => state === "BLOCKED") ?? [];
+  const partial = conversions.data?.items.filter(({ state }) => state === "PARTIAL") ?? [];
   const convert = () => open((close) => <ConvertBucket policies={policies} onClose={close} />);
   return (
     <Section
@@ -92,6 +87,11 @@ export function Conversions({ policies }: { policies: string[] }) {
           </Text>
         }
       />
+      {partial.map(({ bucket, lockedBytes }) => (
+        <Text key={bucket} size="sm" className="wraps">
+          {`${bucket}: ${t.lockedStay(bytes(lockedBytes))}`}
+        </Text>
+      ))}
       {dialog}
     </Section>
   );

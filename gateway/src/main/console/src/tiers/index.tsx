@@ -1,8 +1,8 @@
-import { Button, Menu, Text } from "@mantine/core";
-import { Layers } from "lucide-react";
+import { Alert, Button, Menu, Text } from "@mantine/core";
+import { Layers, TriangleAlert } from "lucide-react";
 import { type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
-import { bytes, count } from "../language/format";
+import { bytes, count, sentence } from "../language/format";
 import { useSession } from "../session/useSession";
 import { DataTable } from "../ui/DataTable";
 import { useDialog } from "../ui/Dialog";
@@ -31,8 +31,8 @@ function actionsOf({ state, place, problem }: Tier): Action[] {
 }
 
 function troubleOf({ problem, unreadableObjects, failingMoves }: Tier): string {
-  const unreadable = unreadableObjects > 0 && t.unreadable(count(unreadableObjects));
-  return [unreadable, problem, failingMoves && t.movesFail(failingMoves)].filter(Boolean).join("; ");
+  const unreadable = unreadableObjects > 0 ? t.unreadable(count(unreadableObjects)) : "";
+  return [unreadable, problem, failingMoves && t.movesFail(failingMoves)].filter(Boolean).map(sentence).join(" ");
 }
 
 export default function Tiers() {
@@ -65,6 +65,11 @@ export default function Tiers() {
         description={backlog && t.backlog(count(backlog.queuedKeys), count(backlog.restores))}
         actions={add}
       >
+        {tiers.data?.items.filter(troubleOf).map((tier) => (
+          <Alert key={tier.name} color="yellow" icon={<TriangleAlert />} title={tier.name} className="wraps">
+            {troubleOf(tier)}
+          </Alert>
+        ))}
         <DataTable
           label={t.classes}
           rows={rowsOf(tiers, ({ items }) => items)}
@@ -100,9 +105,9 @@ export default function Tiers() {
             },
             {
               title: t.state,
-              cell: (tier) => (
-                <Text size="sm" truncate title={troubleOf(tier)}>
-                  {[STATES[tier.state], troubleOf(tier)].filter(Boolean).join(": ")}
+              cell: ({ state }) => (
+                <Text size="sm" truncate title={STATES[state]}>
+                  {STATES[state]}
                 </Text>
               ),
             },

@@ -24,7 +24,7 @@ export const de: typeof en = {
   stored: "Gespeichert",
   held: "Einbehalten",
   state: "Zustand",
-  unreadable: (objects: string) => `Am Ziel verloren oder archiviert: ${objects}`,
+  unreadable: (objects: string) => `Am Ziel verlorene oder archivierte Objekte: ${objects}`,
   movesFail: (problem: string) => `Verschieben schlägt fehl: ${problem}`,
   active: "Aktiv",
   rescuing: "Sucht verlorene Objekte",

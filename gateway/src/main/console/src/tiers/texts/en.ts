@@ -22,7 +22,7 @@ export const en = {
   stored: "Stored",
   held: "Held",
   state: "State",
-  unreadable: (objects: string) => `Lost or archived at the remote: ${objects}`,
+  unreadable: (objects: string) => `Objects that the remote has lost or archived: ${objects}`,
   movesFail: (problem: string) => `Moves fail: ${problem}`,
   active: "Active",
   rescuing: "Searching for lost objects",

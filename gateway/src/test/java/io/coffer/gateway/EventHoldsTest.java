@@ -186,6 +186,10 @@ final class EventHoldsTest {
         }
         assertRefused(
                 owner.send("PUT", "/vault/k?retention", "<Retention>" + ON + "</Retention>"), 400, "MalformedXML");
+        assertThat(owner.send("PUT", "/vault/k?retention", "<Retention>" + OFF + "</Retention>")
+                        .text())
+                .contains("needs the Mode");
+        assertThat(retain(owner, "<EventHold>off</EventHold>").text()).contains("EventHold must be ON or OFF");
         assertThat(shown(owner)).isEmpty();
     }
 

@@ -118,7 +118,10 @@ final class ListingCommands {
             return 0;
         }
 
-        @Command(name = "keep-whole", description = "Forbid further cuts of a bucket.", mixinStandardHelpOptions = true)
+        @Command(
+                name = "keep-whole",
+                description = "Forbid further cuts of a bucket, or agree to automatic ones with --off.",
+                mixinStandardHelpOptions = true)
         int keepWhole(
                 @Parameters(paramLabel = "NAME") String bucket,
                 @Option(

@@ -115,8 +115,8 @@ final class VerifySummary {
                             : "Read only the end of " + objects + ": --read-tiers finds damage in the rest.");
         }
         if (count("tiered") > 0) {
-            lines.add("Not checked: the bytes that " + count("tiered")
-                    + " of them have in remote tiers, whose reads have failed. The gateway's log has the cause.");
+            lines.add("Not checked: " + VerifyText.count(count("tiered"), "version")
+                    + " in remote tiers that could not be read. The gateway's log has the cause.");
         }
         if (count("skippedUploads") > 0) {
             lines.add("Not checked: the parts of " + VerifyText.count(count("skippedUploads"), "open upload")

@@ -22,7 +22,8 @@ public final class Failures {
                     case UnknownHostException _ -> "unknown host " + message;
                     case SSLException _ -> "TLS has failed: " + message;
                     case ClassNotFoundException _ -> "the installation lacks the class " + message;
-                    default -> message;
+                    // Netty's native transport begins with the name of the system call.
+                    default -> message.replaceFirst("^\\w+\\(\\.\\.\\) failed[^:]*: ", "");
                 };
             }
         }

@@ -35,6 +35,9 @@ public final class RetentionXml {
         if (mode == null && until == null && eventHold == null) {
             return new VersionChange.Retention(null, 0, bypassing);
         }
+        if (mode == null && eventHold != null) {
+            throw XmlElement.malformed(EVENT_HOLD + " needs the " + MODE + " of the retention, even for a release");
+        }
         if (mode == null || (until == null && eventHold == null)) {
             throw XmlElement.malformed();
         }
@@ -48,7 +51,7 @@ public final class RetentionXml {
     private static @Nullable EventHold eventHold(XmlElement retention) throws RequestException {
         boolean named = retention.child(EVENT_HOLD) != null;
         XmlElement duration = retention.child(DURATION);
-        if ((named && isOn(retention.requiredWordOf(EVENT_HOLD))) != (duration != null)) {
+        if ((named && isOn(retention, EVENT_HOLD)) != (duration != null)) {
             throw XmlElement.malformed(DURATION + " must be given if " + EVENT_HOLD + " is ON, and only then");
         }
         if (duration != null) {
@@ -84,14 +87,14 @@ public final class RetentionXml {
 
     public static VersionChange.LegalHold parseHold(ByteBuffer document) throws RequestException {
         XmlElement root = XmlElement.parse(document, HOLD).only(Set.of(STATUS));
-        return new VersionChange.LegalHold(isOn(root.requiredWordOf(STATUS)));
+        return new VersionChange.LegalHold(isOn(root, STATUS));
     }
 
-    private static boolean isOn(String status) throws RequestException {
-        return switch (status) {
+    private static boolean isOn(XmlElement parent, String name) throws RequestException {
+        return switch (parent.requiredWordOf(name)) {
             case "ON" -> true;
             case "OFF" -> false;
-            default -> throw XmlElement.malformed();
+            default -> throw XmlElement.malformed(name + " must be ON or OFF");
         };
     }
 

@@ -148,7 +148,10 @@ public final class SetAsideEvents {
             discarded += numbers.size();
         }
         if (discarded > 0) {
-            LOG.warn("{} events that were set aside for the target {} have been discarded", discarded, target.name());
+            LOG.warn(
+                    "the events that were set aside for the target {} have been discarded: {}",
+                    target.name(),
+                    discarded);
         }
         return discarded;
     }

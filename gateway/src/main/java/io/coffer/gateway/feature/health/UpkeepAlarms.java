@@ -86,7 +86,7 @@ final class UpkeepAlarms {
                 "storage class " + name,
                 "The last sweep has found %d lost and %d archived objects at the remote."
                         .formatted(losses.lost(), losses.archived()),
-                "Bring them back at the remote, or delete the versions that 'coffer admin verify --quick' names. Then run 'coffer admin tier sweep "
+                "Bring them back at the remote, or delete the versions that 'coffer admin verify --quick' names and wait 16 minutes. Then run 'coffer admin tier sweep "
                         + name + "'."));
     }
 

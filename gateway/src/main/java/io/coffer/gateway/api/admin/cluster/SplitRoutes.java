@@ -218,7 +218,9 @@ public final class SplitRoutes {
         }
         if (bucket.isKeptWhole()) {
             throw new AdminException(
-                    409, "KeptWhole", "the bucket is kept whole; 'coffer admin bucket keep-whole --off' allows cuts");
+                    409,
+                    "KeptWhole",
+                    "the bucket is kept whole; 'coffer admin bucket keep-whole NAME --off' allows cuts");
         }
         metadata.submit(partition.group(), new SplitCommand.BeginCut(MetadataService.ref(bucket, partition), key));
     }

@@ -14,7 +14,7 @@ import com.hivemq.client.mqtt.mqtt5.Mqtt5AsyncClient;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5ClientBuilder;
 import com.hivemq.client.mqtt.mqtt5.exceptions.Mqtt5ConnAckException;
 import com.hivemq.client.mqtt.mqtt5.exceptions.Mqtt5PubAckException;
-import com.hivemq.client.mqtt.mqtt5.message.connect.connack.Mqtt5ConnAckReasonCode;
+import com.hivemq.client.mqtt.mqtt5.message.publish.puback.Mqtt5PubAckReasonCode;
 import io.coffer.gateway.core.outbound.OutboundGuard;
 import io.reactivex.schedulers.Schedulers;
 import java.io.IOException;
@@ -94,15 +94,20 @@ final class MqttSender implements EventSender {
                 .build();
     }
 
-    private Session negotiate(MqttClientTransportConfig transport) throws ExecutionException, InterruptedException {
+    private Session negotiate(MqttClientTransportConfig transport)
+            throws IOException, ExecutionException, InterruptedException {
         try {
             return connectByVersion5(transport);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof Mqtt5ConnAckException refusal) {
-                if (refusal.getMqttMessage().getReasonCode() == Mqtt5ConnAckReasonCode.UNSUPPORTED_PROTOCOL_VERSION) {
-                    return connectByVersion3(transport);
-                }
-                throw e;
+                return switch (refusal.getMqttMessage().getReasonCode()) {
+                    case UNSUPPORTED_PROTOCOL_VERSION -> connectByVersion3(transport);
+                    case NOT_AUTHORIZED, BAD_USER_NAME_OR_PASSWORD ->
+                        throw new IOException("the broker has refused the login; check the user and the password");
+                    default ->
+                        throw new IOException("the broker has refused the connection: "
+                                + refusal.getMqttMessage().getReasonCode());
+                };
             }
             if (e.getCause() instanceof ConnectionFailedException) {
                 throw e;
@@ -190,8 +195,11 @@ final class MqttSender implements EventSender {
             session.publish().apply(message.body()).get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof Mqtt5PubAckException refusal) {
-                throw new MessageRefusedException("the broker has refused the message: "
-                        + refusal.getMqttMessage().getReasonCode());
+                Mqtt5PubAckReasonCode code = refusal.getMqttMessage().getReasonCode();
+                throw new MessageRefusedException("the broker has refused the message: " + code
+                        + (code == Mqtt5PubAckReasonCode.NOT_AUTHORIZED
+                                ? "; its rules must let the user publish to the topic"
+                                : ""));
             }
             if (e.getCause() instanceof MqttEncodeException) {
                 throw new MessageRefusedException("the message is larger than the broker allows");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.gateway.core.outbound.Failures;
 import io.coffer.gateway.core.outbound.ForbiddenAddressException;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.outbound.OutboundGuard;
@@ -31,6 +32,7 @@ class MqttSenderTest {
 
     private final AtomicInteger hangUps = new AtomicInteger();
     private final List<Integer> versions = new CopyOnWriteArrayList<>();
+    private volatile String loginCode = "00";
     private OutboundGuard guard = Outbound.DEFAULT.configured();
 
     MqttSenderTest() throws IOException {}
@@ -59,7 +61,7 @@ class MqttSenderTest {
             if (version == 5 && hangUps.getAndDecrement() > 0) {
                 return;
             }
-            out.write(HexFormat.of().parseHex(version == 5 ? "2003000000" : "20020000"));
+            out.write(HexFormat.of().parseHex(version == 5 ? "200300" + loginCode + "00" : "20020000"));
             while (in.read() == 0x32) {
                 byte[] publish = in.readNBytes(in.read());
                 out.write(new byte[] {0x40, 2, publish[2 + publish[1]], publish[3 + publish[1]]});
@@ -109,6 +111,14 @@ class MqttSenderTest {
             await().untilAsserted(() -> assertThat(threads()).containsExactly("event-mqtt"));
         }
         await().untilAsserted(() -> assertThat(threads()).isEmpty());
+    }
+
+    @Test
+    void aFailedConnectionNamesItsCause() {
+        loginCode = "87";
+        assertThatThrownBy(this::connect).hasMessageContaining("check the user and the password");
+        assertThat(Failures.reason(new IOException("finishConnect(..) failed with error(-111): Connection refused")))
+                .isEqualTo("Connection refused");
     }
 
     @Test
