@@ -103,6 +103,11 @@ public enum JobKind {
     REWRAP(Ownership.LEASE, Pause.ALLOWED, "rows", "Wraps data keys with the newest version of their master key."),
     ROOT_KEY_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks the root keys and renews their tokens."),
     SEARCH_INDEX(Ownership.SHARE, Pause.ALLOWED, "", "Builds, updates and removes the search indexes of buckets."),
+    TIER_LOCKS(
+            Ownership.SHARE,
+            Pause.REFUSED,
+            "",
+            "Fetches newly locked versions back from remote tiers, or locks them there."),
     TIER_MOVES(
             Ownership.SHARE, Pause.ALLOWED, "", "Moves the bytes of objects to the places of their storage classes."),
     TIER_RESTORES(Ownership.SHARE, Pause.ALLOWED, "", "Fetches the archived objects that clients have asked for."),

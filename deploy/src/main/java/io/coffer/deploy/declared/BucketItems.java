@@ -39,9 +39,12 @@ final class BucketItems {
         boolean locked = declared.objectLock().orElse(false);
         declared.versioning().or(() -> Optional.of(true).filter(_ -> locked)).ifPresent(this::addVersioning);
         if (locked) {
-            addDocument("object-lock", declared.lockXml());
+            addDocument(
+                    "object-lock",
+                    declared.lockXml(),
+                    declared.defaultRetention().isPresent());
         }
-        declared.encryption().ifPresent(kind -> addDocument("encryption", declared.encryptionXml(kind)));
+        declared.encryption().ifPresent(kind -> addDocument("encryption", declared.encryptionXml(kind), false));
         declared.lifecycle()
                 .forEach(rule -> addEntry(
                         "lifecycle rule " + rule.id(),
@@ -114,13 +117,17 @@ final class BucketItems {
         }));
     }
 
-    /** A document that is replaced as a whole, unless the stored one has all its values. */
-    private void addDocument(String subresource, String xml) {
+    /**
+     * A document that is replaced as a whole, unless the stored one has all its values.
+     *
+     * @param isComplete whether the stored one must have no others
+     */
+    private void addDocument(String subresource, String xml, boolean isComplete) {
         List<String> wanted = values(parse(xml));
         items.add(bucket.part(subresource, xml, store -> {
             List<String> present =
                     stored(store, subresource).map(BucketItems::values).orElse(List.of());
-            return present.containsAll(wanted)
+            return (isComplete ? present.equals(wanted) : present.containsAll(wanted))
                     ? Finding.SAME
                     : Finding.set(
                             String.join(", ", present),

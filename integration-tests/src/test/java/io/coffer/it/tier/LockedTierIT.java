@@ -85,11 +85,28 @@ class LockedTierIT {
                     .contains("has no Object Lock");
             store.s3().createBucket(create -> create.bucket(VAULT).objectLockEnabledForBucket(true));
 
+            onlyATakeOverAcceptsABucketWhoseVersionsCannotBeDeleted();
             anotherTierTakesOnlyUnlockedVersions();
             theRemoteLockFollowsThatOfTheVersion();
             theWrittenVersionIsReadWhateverTheRemoteHasOnTop();
             deletionsFreeTheSpaceThatNoRetentionKeeps();
         }
+    }
+
+    private void onlyATakeOverAcceptsABucketWhoseVersionsCannotBeDeleted() {
+        there.s3().createBucket(create -> create.bucket("retaining").objectLockEnabledForBucket(true));
+        there.s3()
+                .putObjectLockConfiguration(put -> put.bucket("retaining")
+                        .objectLockConfiguration(lock -> lock.objectLockEnabled("Enabled")
+                                .rule(rule -> rule.defaultRetention(retention ->
+                                        retention.mode("COMPLIANCE").days(1)))));
+
+        assertThat(order("tiers/KEPT", Map.of("place", "minio/retaining")).text())
+                .contains("default retention");
+        assertThat(order("tiers/KEPT", Map.of("place", "minio/retaining", "takeOver", true))
+                        .text())
+                .contains("\"versioned\":false");
+        post("tiers/KEPT/take-over");
     }
 
     private void anotherTierTakesOnlyUnlockedVersions() {
@@ -110,6 +127,7 @@ class LockedTierIT {
         awaitMoves();
         assertThat(remoteLock()).isEqualTo("GOVERNANCE " + UNTIL + " false");
 
+        post("jobs/tier-moves/pause");
         Instant later = UNTIL.plus(Duration.ofDays(1));
         store.s3()
                 .putObjectRetention(put -> put.bucket(VAULT)
@@ -117,8 +135,10 @@ class LockedTierIT {
                         .bypassGovernanceRetention(true)
                         .retention(retention -> retention.mode("COMPLIANCE").retainUntilDate(later)));
         setHold("k", "ON");
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(remoteLock()).isEqualTo("COMPLIANCE " + later + " true"));
+        post("jobs/tier-moves/resume");
         awaitMoves();
-        assertThat(remoteLock()).isEqualTo("COMPLIANCE " + later + " true");
     }
 
     private void theWrittenVersionIsReadWhateverTheRemoteHasOnTop() {
@@ -156,8 +176,7 @@ class LockedTierIT {
         kill();
         start(-14);
         assertHas(store, VAULT, "k", bytes("k", SIZE));
-        assertThat(store.admin("POST", "/v1/tiers/NAMED/recall").send().status())
-                .isLessThan(300);
+        post("tiers/NAMED/recall");
         await().atMost(PATIENCE)
                 .until(() -> store.s3()
                                 .headObject(head -> head.bucket(VAULT).key("k"))
@@ -180,7 +199,12 @@ class LockedTierIT {
         assertHas(store, VAULT, "k", bytes("k", SIZE));
     }
 
-    private RawResponse order(String route, Map<String, String> document) {
+    private void post(String route) {
+        RawResponse answer = store.admin("POST", "/v1/" + route).send();
+        assertThat(answer.status()).as(answer.text()).isLessThan(300);
+    }
+
+    private RawResponse order(String route, Map<String, ?> document) {
         return store.admin("PUT", "/v1/" + route)
                 .body(JsonMapper.shared().writeValueAsString(document))
                 .send();

@@ -60,6 +60,9 @@ final class TransitionJudge {
         LifecycleRules.Facts facts = new LifecycleRules.Facts(
                 version.key(), version.size(), version.attributes().tags(), version.modifiedMillis());
         List<StorageClass> open = version.attributes().lock().forbidsDeletion(nowMillis, false) ? forLocked : classes;
+        if (version.attributes().lock().isUnderComplianceHold()) {
+            open = open.stream().filter(one -> one.tier() == null).toList();
+        }
         StorageClass chosen = null;
         long chosenMillis = Long.MIN_VALUE;
         for (LifecycleRule rule : rules.rules()) {

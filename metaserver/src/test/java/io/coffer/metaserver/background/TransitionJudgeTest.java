@@ -10,7 +10,9 @@ import io.coffer.common.lifecycle.LifecycleFilter;
 import io.coffer.common.lifecycle.LifecycleRule;
 import io.coffer.common.lifecycle.LifecycleRules;
 import io.coffer.common.lifecycle.LifecycleTransition;
+import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionLock;
@@ -108,6 +110,11 @@ class TransitionJudgeTest {
         assertThat(judge(100, transitions, locked)).containsExactly("COLD");
         classes = List.of(CODED, COLD.with(new StorageClass.Tier("r", "b", "", "", true, true), true));
         assertThat(judge(99, transitions, locked)).containsExactly("COLD");
+
+        VersionLock hold =
+                VersionLock.NONE.withRetention(RetentionMode.COMPLIANCE, 100, EventHold.on(new HoldDuration(1, 0)));
+        ObjectVersion held = plain.with(plain.owner(), plain.attributes().withLock(hold), plain.provenance());
+        assertThat(judge(99, transitions, held)).containsExactly("CODED");
     }
 
     @Test

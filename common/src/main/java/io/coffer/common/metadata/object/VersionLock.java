@@ -77,6 +77,11 @@ public record VersionLock(
         return holdDuration() != null;
     }
 
+    /** Whether that hold is in compliance mode. No remote tier can match it, because its key can lift a legal hold and any date passes. */
+    public boolean isUnderComplianceHold() {
+        return mode == RetentionMode.COMPLIANCE && isUnderEventHold();
+    }
+
     /** The retain-until date at a moment; 0 without retention. Under an event hold, it is the date that a release at that moment would fix. */
     public long retainedUntil(long nowMillis) {
         HoldDuration duration = holdDuration();

@@ -63,6 +63,7 @@ final class StorageClassCommand extends Noun {
                         "policy",
                         "place",
                         "archive",
+                        "versioned",
                         "takesLocked",
                         "state",
                         "storedBytes",

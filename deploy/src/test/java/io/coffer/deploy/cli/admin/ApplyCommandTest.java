@@ -162,6 +162,9 @@ final class ApplyCommandTest {
         assertApplies(yaml.formatted("event-hold: {days: 30}"));
         assertThat(s3("ARCHIVE", "hush-archive", "records", "object-lock"))
                 .contains("</Mode><DefaultEventHold><Days>30</Days>");
+        assertApplies(yaml.formatted("days: 30, event-hold: {days: 30}"));
+        assertApplies(yaml.formatted("days: 30"));
+        assertThat(s3("ARCHIVE", "hush-archive", "records", "object-lock")).doesNotContain("DefaultEventHold");
         assertThat(apply(yaml.formatted("event-hold: {years: 101}")).err).contains("1 to 100 years");
     }
 

@@ -22,11 +22,13 @@ import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.metadata.tier.TierCommand;
 import io.coffer.common.metadata.tier.TierQuery;
 import io.coffer.common.time.Ticker;
+import io.coffer.gateway.core.cache.Caches;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.StorageClasses;
 import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -42,6 +44,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Moves the bytes of this gateway's share of the queued keys to the places of their storage classes. A key leaves the queue only when all its
  * runs were found in place or moved, so any gateway can continue. Used by one thread.
+ *
+ * <p>A second mover sees only the locked runs that lie in remote tiers, and leaves the queue as it is. Neither a pause nor a backlog of the
+ * first one can therefore leave a lock without effect.
  */
 public final class ClassMover implements Step {
 
@@ -50,20 +55,35 @@ public final class ClassMover implements Step {
 
     private static final int REST_AFTER_FAILURE = 4;
 
+    private static final Duration BETWEEN_ROUNDS_FOR_LOCKS = Duration.ofSeconds(10);
+
+    /** A key that stays queued is examined for locks again after this time. A change of a lock queues it anew. */
+    private static final Duration SECURED_FOR = Duration.ofHours(1);
+
+    private static final int REMEMBERED_KEYS = 50_000;
+
     private final Rewrites rewrites;
     private final MetadataService metadata;
     private final GroupRounds rounds;
+    private final boolean isForLocks;
+
+    /** The times at which the mover for locks has finished with queued keys. */
+    private final Map<Revisit, Long> secured = Caches.ofEntries(REMEMBERED_KEYS);
 
     /** A key, and the position of the walk through its runs. */
     private record Walk(Revisit move, ByteBuffer position) {}
 
-    ClassMover(Rewrites rewrites, GatewayShare.Source share) {
+    ClassMover(Rewrites rewrites, GatewayShare.Source share, boolean isForLocks) {
         this.rewrites = rewrites;
+        this.isForLocks = isForLocks;
         this.metadata = rewrites.metadata;
         this.rounds = new GroupRounds(rewrites, share, (group, isMine) -> list(group, null, isMine));
     }
 
     Job job() {
+        if (isForLocks) {
+            return rounds.job(JobKind.TIER_LOCKS, BETWEEN_ROUNDS_FOR_LOCKS).resting(1);
+        }
         Pace pace = new Pace(metadata::routedCalls, Ticker.SYSTEM);
         // Most of a step is spent waiting for the remote, so it rests less than a conversion does.
         return rounds.job(JobKind.TIER_MOVES)
@@ -82,7 +102,7 @@ public final class ClassMover implements Step {
                 metadata.query(group, new TierQuery.ListMoves(new ListRevisits(after, TierCommand.MAX_KEYS)))
                         .revisits());
         Deque<Walk> walks = page.stream()
-                .filter(move -> isMine.test(move.key().hashCode()))
+                .filter(move -> isMine.test(move.key().hashCode()) && !isSecured(move))
                 .map(move -> new Walk(move, ByteBuffer.allocate(0)))
                 .collect(Collectors.toCollection(ArrayDeque::new));
         work(group, walks, () -> {
@@ -92,23 +112,35 @@ public final class ClassMover implements Step {
         });
     }
 
+    private boolean isSecured(Revisit move) {
+        Long millis = secured.get(move);
+        return millis != null && Math.abs(rewrites.clock.millis() - millis) < SECURED_FOR.toMillis();
+    }
+
     /** Advances the first keys, and leaves the rest to later steps. */
     private void work(GroupId group, Deque<Walk> walks, Job.Pass afterwards) {
         if (!walks.isEmpty()) {
             BucketId bucket = walks.getFirst().move().bucket();
+            List<Revisit> taken = new ArrayList<>();
             try {
-                advance(group, bucket, walks);
+                advance(group, bucket, walks, taken);
             } catch (RefusedException | RequestException e) {
                 walks.removeIf(walk -> walk.move().bucket().equals(bucket));
                 rounds.fail(e);
+            } finally {
+                taken.forEach(rewrites.moving::remove);
             }
         }
         rounds.then(walks.isEmpty() ? afterwards : () -> work(group, walks, afterwards));
     }
 
-    private void advance(GroupId group, BucketId id, Deque<Walk> walks) throws RefusedException, RequestException {
+    /** @param taken receives the keys that it adds to {@link Rewrites#moving} */
+    private void advance(GroupId group, BucketId id, Deque<Walk> walks, List<Revisit> taken)
+            throws RefusedException, RequestException {
         Bucket bucket = rewrites.buckets.find(id).orElse(null);
-        if (bucket == null || bucket.state() != Bucket.State.ACTIVE) {
+        if (bucket == null
+                || bucket.state() != Bucket.State.ACTIVE
+                || (isForLocks && !bucket.settings().partition().lock().enabled())) {
             List<Revisit> moves = walks.stream()
                     .map(Walk::move)
                     .filter(move -> move.bucket().equals(id))
@@ -129,6 +161,10 @@ public final class ClassMover implements Step {
                 && bytes < BYTES_PER_STEP
                 && isIn(bucket, partition, walks.getFirst().move())) {
             Walk walk = walks.removeFirst();
+            if (!rewrites.moving.add(walk.move())) {
+                continue;
+            }
+            taken.add(walk.move());
             FoundRuns found = metadata.query(
                     partition.group(),
                     new FindRuns(
@@ -138,10 +174,11 @@ public final class ClassMover implements Step {
                             Long.MAX_VALUE,
                             false,
                             Query.MAX_PAGE));
-            runs.addAll(found.runs());
-            bytes += found.runs().stream()
-                    .mapToLong(run -> run.stored().length())
-                    .sum();
+            List<FoundRun> due = found.runs().stream()
+                    .filter(run -> !isForLocks || (run.isLocked() && run.isInTier()))
+                    .toList();
+            runs.addAll(due);
+            bytes += due.stream().mapToLong(run -> run.stored().length()).sum();
             advanced.add(new Walk(walk.move(), found.next()));
         }
         Set<String> failed = place(bucket, partition, runs);
@@ -209,7 +246,9 @@ public final class ClassMover implements Step {
     }
 
     private void finish(GroupId group, List<Revisit> moves) throws RefusedException, RequestException {
-        if (!moves.isEmpty()) {
+        if (isForLocks) {
+            moves.forEach(move -> secured.put(move, rewrites.clock.millis()));
+        } else if (!moves.isEmpty()) {
             metadata.submit(group, new TierCommand.FinishMoves(moves));
         }
     }

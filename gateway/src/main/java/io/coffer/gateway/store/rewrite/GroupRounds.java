@@ -106,11 +106,15 @@ final class GroupRounds implements Step {
     }
 
     Job job(JobKind kind) {
+        return job(kind, BETWEEN_ROUNDS);
+    }
+
+    Job job(JobKind kind, Duration betweenRounds) {
         return Job.of(
                         kind,
                         this,
                         () -> round.isEmpty() ? AFTER_FAILURE : Duration.ZERO,
-                        () -> problem.isEmpty() ? BETWEEN_ROUNDS : AFTER_FAILURE)
-                .firstAfter(BETWEEN_ROUNDS);
+                        () -> problem.isEmpty() ? betweenRounds : AFTER_FAILURE)
+                .firstAfter(betweenRounds);
     }
 }

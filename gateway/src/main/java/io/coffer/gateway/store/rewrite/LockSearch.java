@@ -32,6 +32,9 @@ final class LockSearch {
     /** The alarm should end soon after its cause. */
     private static final Duration BETWEEN_SEARCHES_WITH_FINDINGS = Duration.ofHours(1);
 
+    /** A bucket group shows no locks until it has the cluster's version, so the first search is repeated. */
+    private static final Duration AFTER_FIRST_SEARCH = Duration.ofMinutes(1);
+
     private static final int EXAMPLES = 5;
 
     private final Rewrites rewrites;
@@ -39,6 +42,7 @@ final class LockSearch {
     private final NamedValue<Map<String, TierLocks>, RequestException> results;
 
     private @Nullable Pass pass;
+    private boolean wasFirst;
 
     LockSearch(Rewrites rewrites, StorageClass tier) {
         this.rewrites = rewrites;
@@ -56,8 +60,12 @@ final class LockSearch {
             store(null);
             return false;
         }
-        if (pass == null && isDue(results.read().value().get(Tiers.idOf(tier)))) {
-            pass = new Pass();
+        if (pass == null) {
+            TierLocks last = results.read().value().get(Tiers.idOf(tier));
+            if (isDue(last)) {
+                pass = new Pass();
+                wasFirst = last == null;
+            }
         }
         if (pass != null && !pass.walk.step()) {
             store(new TierLocks(
@@ -71,7 +79,8 @@ final class LockSearch {
         if (last == null || last.takesLocked() != tier.takesLocked()) {
             return true;
         }
-        Duration wait = last.exposes() ? BETWEEN_SEARCHES_WITH_FINDINGS : BETWEEN_SEARCHES;
+        Duration usual = last.exposes() ? BETWEEN_SEARCHES_WITH_FINDINGS : BETWEEN_SEARCHES;
+        Duration wait = wasFirst ? AFTER_FIRST_SEARCH : usual;
         return !tier.takesLocked() && Math.abs(rewrites.clock.millis() - last.endedMillis()) >= wait.toMillis();
     }
 

@@ -83,12 +83,7 @@ final class Rescue implements TierUpkeep.Task {
                 continue;
             }
             ExtentSlice same = sameBytes(run, slice);
-            // Whoever can cut off one tier must not replace the locked bytes in it from another.
-            boolean isTrusted = !run.isLocked()
-                    || !run.isInTier()
-                    || tier.takesLocked()
-                    || slice.volume().equals(tier.id());
-            if (same != null && isTrusted && !isReadable(slice)) {
+            if (same != null && !isReadable(slice) && mayReplace(run, slice)) {
                 rewrites.buckets.settle(bucket);
                 RunRewriter.Result result =
                         rewrites.rewriter.rescue(rewrites.target(bucket, partition, List.of()), run, same);
@@ -109,6 +104,13 @@ final class Rescue implements TierUpkeep.Task {
                         tier.name());
             }
         }
+    }
+
+    /** Whoever can cut off a tier, or add an object to one, must not replace the locked bytes in it. The remote has to say that it lacks them. */
+    private boolean mayReplace(FoundRun run, ExtentSlice slice) throws RequestException {
+        return !run.isLocked()
+                || !run.isInTier()
+                || ((tier.takesLocked() || slice.volume().equals(tier.id())) && isDamaged(slice));
     }
 
     /** The backup names the object already if it had been made for another run of the same extent. */

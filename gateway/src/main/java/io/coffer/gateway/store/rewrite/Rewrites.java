@@ -13,7 +13,9 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.rewrite.FoundRun;
+import io.coffer.common.metadata.rewrite.Revisit;
 import io.coffer.common.metadata.tier.ClassChange;
 import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.common.metadata.tier.StorageClass;
@@ -39,10 +41,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
 
 /** Holds what conversions, packing and the jobs of storage classes share, and starts their jobs. Thread-safe. */
 public final class Rewrites implements Measured {
@@ -71,6 +75,9 @@ public final class Rewrites implements Measured {
             "coffer.locked.kept.bytes",
             "Bytes of locked versions that a conversion or a storage class has left in a safer place");
     final AtomicLong unfinished = new AtomicLong();
+
+    /** The queued keys that a {@link ClassMover} is working on, so that the other one does not fetch the same bytes. */
+    final Set<Revisit> moving = ConcurrentHashMap.newKeySet();
 
     private final ClusterMapCache maps;
     private final ObjectWriter writer;
@@ -115,12 +122,17 @@ public final class Rewrites implements Measured {
                         .resting(new Pace(metadata::routedCalls, Ticker.SYSTEM)::restFactor)
                         .firstAfter(packer.betweenSweeps()),
                 moves(share).job(),
+                locks(share).job(),
                 restores(share).job(),
                 upkeep.job());
     }
 
     public ClassMover moves(GatewayShare.Source share) {
-        return new ClassMover(this, share);
+        return new ClassMover(this, share, false);
+    }
+
+    public ClassMover locks(GatewayShare.Source share) {
+        return new ClassMover(this, share, true);
     }
 
     public Restorer restores(GatewayShare.Source share) {
@@ -220,20 +232,22 @@ public final class Rewrites implements Measured {
             // A recall must end, so locked bytes for which the policy is too weak get the store's own.
             List<FoundRun> stranded =
                     result.kept().stream().filter(FoundRun::isInTier).toList();
-            return stranded.isEmpty() || !target.layout().policy().sites().isAny()
-                    ? result
-                    : result.and(
-                            rewriter.rewrite(target(bucket, partition, writer.configuredPolicy(), stranded), stranded));
+            if (stranded.isEmpty()) {
+                return result;
+            }
+            return result.and(
+                    target.layout().policy().sites().isAny()
+                            ? rewriter.rewrite(target(bucket, partition, writer.configuredPolicy(), stranded), stranded)
+                            : leftInTier(stranded));
         }
         StorageClass tier = wanted.orElseThrow();
-        List<FoundRun> refused = runs.stream()
-                .filter(run -> run.isLocked() && tier.refusesLocked())
-                .toList();
+        List<FoundRun> refused =
+                runs.stream().filter(run -> isRefused(run, tier)).toList();
         withdraw(bucket, partition, refused);
         List<FoundRun> due = runs.stream()
                 .filter(run -> run.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)
                         && (run.isLocked()
-                                ? tier.takesLocked()
+                                ? !isRefused(run, tier)
                                 : !slice.volume().equals(tier.id())))
                 .toList();
         try {
@@ -243,6 +257,21 @@ public final class Rewrites implements Measured {
         } catch (RemoteException e) {
             throw new JobException(String.valueOf(e.getMessage()));
         }
+    }
+
+    private static boolean isRefused(FoundRun run, StorageClass tier) {
+        VersionLock lock = run.lock();
+        return lock != null && (tier.refusesLocked() || lock.isUnderComplianceHold());
+    }
+
+    /** The store's own policy would leave the sites of the bucket, so these keys fail until an operator decides. */
+    private static RunRewriter.Result leftInTier(List<FoundRun> runs) {
+        return new RunRewriter.Result(
+                0,
+                runs.stream().map(FoundRun::key).collect(Collectors.toSet()),
+                "the locked version of '" + runs.getFirst().key()
+                        + "' cannot leave its tier for a protection that is weaker than the store's own; choose a stronger policy",
+                List.of());
     }
 
     /** Gives locked versions the class STANDARD in place of a tier that may not hold them. That queues their keys, so their bytes stay or come back. */

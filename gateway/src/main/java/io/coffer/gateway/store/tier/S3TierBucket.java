@@ -193,7 +193,7 @@ public final class S3TierBucket implements TierBucket {
 
     /** The answer to a write shows versioning without any further permission. */
     @Override
-    public boolean keepsVersions() throws RemoteException, RequestException {
+    public Versioning testVersioning() throws RemoteException, RequestException {
         String version = call(s3 -> s3.putObject(
                         put -> put.bucket(tier.bucket())
                                 .key(tier.prefix() + PROBE)
@@ -202,20 +202,25 @@ public final class S3TierBucket implements TierBucket {
                 .versionId();
         if (version == null || version.equals("null")) {
             deleteCurrent(PROBE);
-            return false;
+            return new Versioning(false, "");
         }
         try {
-            if (versionsOf(PROBE).deleteAll(clock.millis())) {
-                return true;
-            }
+            call(s3 -> s3.headObject(head ->
+                    head.bucket(tier.bucket()).key(tier.prefix() + PROBE).versionId(version)));
+            return new Versioning(
+                    true,
+                    versionsOf(PROBE).deleteAll(clock.millis())
+                            ? ""
+                            : "the bucket has a default retention, so deletions would free no space there");
         } catch (RemoteException e) {
-            throw RemoteVersions.isRefusal(e)
-                    ? new RemoteException(
-                            "the bucket has versioning, so its key needs s3:ListBucketVersions, s3:GetObjectVersion and s3:DeleteObjectVersion, and it must have no default retention: "
-                                    + e.getMessage())
-                    : e;
+            if (!RemoteVersions.isRefusal(e) && !e.code().equals("NotImplemented")) {
+                throw e;
+            }
+            return new Versioning(
+                    true,
+                    "the bucket has versioning, so its key needs s3:ListBucketVersions, s3:GetObjectVersion and s3:DeleteObjectVersion, and it must have no default retention: "
+                            + e.getMessage());
         }
-        throw new RemoteException("the bucket has a default retention, so deletions would free no space there");
     }
 
     @Override

@@ -38,8 +38,14 @@ public interface TierBucket {
     /** Some of the objects that follow a name, in their order; none at the end. */
     List<Listed> list(String after) throws RemoteException, RequestException;
 
-    /** Tests whether the bucket has versioning. It fails if versions cannot be deleted there. */
-    boolean keepsVersions() throws RemoteException, RequestException;
+    /**
+     * The result of a test for versioning.
+     *
+     * @param obstacle the reason why the versions of the bucket cannot be read and deleted; empty if they can, or if it has none
+     */
+    record Versioning(boolean isEnabled, String obstacle) {}
+
+    Versioning testVersioning() throws RemoteException, RequestException;
 
     /** Whether the hosts' configuration allows locked versions in this place. */
     boolean mayHoldLocked() throws RequestException;

@@ -36,9 +36,13 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Defines and removes storage classes, and guards the ownership of their remote tiers. Thread-safe; blocks. */
 public final class Tiers implements Measured {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Tiers.class);
 
     private static final int MAX_CLASSES = 32;
 
@@ -102,11 +106,9 @@ public final class Tiers implements Measured {
         StorageClass asked = new StorageClass(
                 VolumeId.ofTier(random.get().nextLong()), name, policy, tier, StorageClass.State.ACTIVE);
         requireRoom(classes.all(), asked);
-        StorageClass added = tier == null ? asked : withFoundVersioning(asked);
+        StorageClass added = tier == null ? asked : withFoundVersioning(asked, rescue);
         if (tier != null) {
-            if (Objects.requireNonNull(added.tier()).versioned()) {
-                requireVersionedTiers();
-            } else if (buckets.apply(tier).mayHoldLocked()) {
+            if (!rescue && !added.takesLocked() && buckets.apply(tier).mayHoldLocked()) {
                 throw new RemoteException("the setting locks.tiers names the bucket, but it has no Object Lock");
             }
             writeClaim(added, rescue);
@@ -123,20 +125,36 @@ public final class Tiers implements Measured {
         return added;
     }
 
-    private void requireVersionedTiers() throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
-            throw new RefusedException(
-                    Refusal.VERSION_TOO_LOW,
-                    "a tier in a bucket with versioning needs cluster version " + KnownVersions.EVENT_HOLDS);
-        }
-    }
-
-    /** A bucket that once had versioning may still have versions. */
-    private StorageClass withFoundVersioning(StorageClass defined) throws RemoteException, RequestException {
+    /**
+     * A bucket that once had versioning may still have versions.
+     *
+     * @param isTakenOver whether the tier has objects already. A recovery needs them, so versions that cannot be used are then ignored
+     */
+    private StorageClass withFoundVersioning(StorageClass defined, boolean isTakenOver)
+            throws RefusedException, RemoteException, RequestException {
         StorageClass.Tier tier = Objects.requireNonNull(defined.tier());
-        return asConfigured(
-                defined,
-                tier.withVersioned(tier.versioned() || bucketOf(defined).keepsVersions()));
+        if (tier.versioned()) {
+            return asConfigured(defined, tier);
+        }
+        TierBucket.Versioning found = bucketOf(defined).testVersioning();
+        boolean isTooEarly = found.isEnabled() && !metadata.hasReached(KnownVersions.EVENT_HOLDS);
+        String obstacle = isTooEarly
+                ? "a tier in a bucket with versioning needs cluster version " + KnownVersions.EVENT_HOLDS
+                : found.obstacle();
+        if (obstacle.isEmpty()) {
+            return asConfigured(defined, tier.withVersioned(found.isEnabled()));
+        }
+        if (isTakenOver) {
+            LOG.warn(
+                    "deletions free no space in the tier {}, and it takes no locked versions: {}",
+                    defined.name(),
+                    obstacle);
+            return defined;
+        }
+        if (isTooEarly) {
+            throw new RefusedException(Refusal.VERSION_TOO_LOW, obstacle);
+        }
+        throw new RemoteException(obstacle);
     }
 
     private StorageClass asConfigured(StorageClass defined, StorageClass.Tier tier) throws RequestException {
@@ -178,7 +196,7 @@ public final class Tiers implements Measured {
     /** Makes this cluster the owner of a tier. The objects that are already there and that the metadata do not name are held. */
     public void claim(StorageClass defined, boolean rescue) throws RefusedException, RemoteException, RequestException {
         if (metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
-            redefine(defined, withFoundVersioning(defined));
+            redefine(defined, withFoundVersioning(defined, true));
         }
         writeClaim(defined, rescue);
     }

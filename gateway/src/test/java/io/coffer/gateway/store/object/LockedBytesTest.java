@@ -3,15 +3,20 @@ package io.coffer.gateway.store.object;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Sites;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.bucket.ObjectLock;
+import io.coffer.common.metadata.bucket.ProtectionCommand;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.EventHold;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectVersion;
@@ -31,6 +36,7 @@ import io.coffer.gateway.store.rewrite.Rewrites;
 import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.gateway.store.tier.TierLock;
 import io.coffer.gateway.store.tier.TierLocks;
+import io.coffer.gateway.store.tier.TierObject;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -46,6 +52,7 @@ class LockedBytesTest extends RewriteFixture {
 
     private final Step mover = rewrites.moves(() -> hash -> true);
     private final Step upkeep = rewrites.upkeep(() -> hash -> true);
+    private final Step locker = rewrites.locks(() -> hash -> true);
     private Bucket bucket;
 
     private static VersionChange retention(long until) {
@@ -109,6 +116,15 @@ class LockedBytesTest extends RewriteFixture {
 
     private ConversionProgress progress() throws Exception {
         return buckets.conversions(false).getFirst().progress();
+    }
+
+    /** Ends with the rescue, because the sweep after it reads objects at random. */
+    private void takeOver(StorageClass tier) throws Exception {
+        tiers.claim(tier, true);
+        for (int steps = 0; tiers.stateOf(tier).claim().rescuing(); steps++) {
+            assertThat(steps).as("the rescue ends").isLessThan(1000);
+            upkeep.run();
+        }
     }
 
     private void assertStaysInCluster(String key, byte[] bytes) throws Exception {
@@ -194,6 +210,166 @@ class LockedBytesTest extends RewriteFixture {
         assertThat(slices(bucket, "copy")).isEqualTo(slices(bucket, "k"));
         assertThat(remote.locks.values()).containsOnly(new TierLock(true, UNTIL + 1000, true));
         assertThat(remote.locks.keySet()).containsExactlyInAnyOrderElementsOf(remote.extents());
+    }
+
+    @Test
+    void aTieredVersionComesBackForItsLockWhileOtherMovesArePaused() throws Exception {
+        StorageClass cold = tier(false);
+        byte[] bytes = put(bucket, "k", LARGE);
+        transition("k", cold);
+        finish(mover);
+        put(bucket, "waiting", LARGE);
+        transition("waiting", cold);
+
+        change(head("k"), RETENTION);
+        finish(locker);
+        remote.objects.keySet().removeAll(remote.extents());
+
+        assertHas(bucket, "k", bytes);
+        assertThat(volumes(head("waiting"))).containsExactly(COPIES);
+        finish(mover);
+        assertThat(volumes(head("waiting"))).containsExactly(cold.id());
+    }
+
+    @Test
+    void aNamedTierFollowsEachLockWhileOtherMovesArePausedOrTheJobFails() throws Exception {
+        put(bucket, "k", LARGE);
+        transition("k", tier(true));
+        finish(mover);
+
+        change(head("k"), RETENTION);
+        finish(locker);
+        assertThat(remote.locks.values()).containsOnly(new TierLock(true, UNTIL, false));
+
+        change(head("k"), retention(UNTIL + 1000));
+        remote.fails = () -> true;
+        assertThatThrownBy(() -> finish(locker)).hasMessageContaining("bucket vault");
+        remote.fails = () -> false;
+        tiers.claim(tiers.classes().all().getFirst(), false);
+        finish(locker);
+        assertThat(remote.locks.values()).containsOnly(new TierLock(true, UNTIL + 1000, false));
+    }
+
+    @Test
+    void anEventHoldInComplianceModeKeepsItsVersionOutOfANamedTierUntilItsRelease() throws Exception {
+        StorageClass vault = tier(true);
+        EventHold hold = EventHold.on(new HoldDuration(30, 0));
+        byte[] bytes = put(bucket, "k", LARGE);
+        transition("k", vault);
+        finish(mover);
+
+        change(head("k"), new VersionChange.Retention(RetentionMode.COMPLIANCE, 0, hold, false));
+        finish(mover);
+        assertStaysInCluster("k", bytes);
+
+        change(head("k"), new VersionChange.Retention(RetentionMode.COMPLIANCE, 0, EventHold.OFF, false));
+        transition("k", vault);
+        finish(mover);
+        assertThat(volumes(head("k"))).containsExactly(vault.id());
+        assertThat(remote.locks.values()).singleElement().satisfies(lock -> {
+            assertThat(lock.compliance()).isTrue();
+            assertThat(lock.untilMillis())
+                    .isGreaterThanOrEqualTo(head("k").attributes().lock().untilMillis());
+        });
+    }
+
+    @Test
+    void anEventHoldInGovernanceModeBecomesALegalHoldInANamedTier() throws Exception {
+        put(bucket, "k", LARGE);
+        EventHold hold = EventHold.on(new HoldDuration(30, 0));
+        change(head("k"), new VersionChange.Retention(RetentionMode.GOVERNANCE, UNTIL, hold, false));
+        transition("k", tier(true));
+        finish(mover);
+
+        assertThat(remote.locks.values()).containsOnly(new TierLock(false, UNTIL, true));
+    }
+
+    @Test
+    void aLockedVersionThatCannotLeaveItsTierFailsTheJob() throws Exception {
+        put(bucket, "k", LARGE);
+        transition("k", tier(false));
+        finish(mover);
+        ProtectionScheme one = new ProtectionScheme.Replicated(1);
+        ProtectionPolicy here = new ProtectionPolicy("here", one, one, 0, null, Sites.parse("s"));
+        group.tell(new ProtectionCommand.CreatePolicy(here));
+        group.given()
+                .volume(new Volume(
+                        new VolumeId(4),
+                        1,
+                        here.kindFor(LARGE).toString(),
+                        one,
+                        Volume.State.OPEN,
+                        members.subList(0, 1)));
+        maps.refresh();
+        buckets.convert(bucket, "here");
+        bucket = group.bucket("vault");
+
+        change(head("k"), RETENTION);
+
+        assertThatThrownBy(() -> finish(locker)).hasMessageContaining("cannot leave its tier");
+    }
+
+    @Test
+    void aTakeOverReplacesLockedBytesOnlyIfTheRemoteLacksThem() throws Exception {
+        StorageClass vault = tier(true);
+        byte[] bytes = putLocked("k");
+        transition("k", vault);
+        finish(mover);
+        List<ExtentSlice> before = slices(bucket, "k");
+        ExtentSlice slice = before.getFirst();
+        TierObject written = TierObject.of(slice);
+        TierObject added =
+                new TierObject(slice.extent().successor(System.currentTimeMillis(), random), written.length());
+        remote.objects.put(added.name(), remote.objects.get(written.name()));
+
+        remote.denied.add(written.name());
+        takeOver(vault);
+        assertThat(slices(bucket, "k")).isEqualTo(before);
+
+        remote.denied.clear();
+        remote.objects.remove(written.name());
+        takeOver(vault);
+        assertHas(bucket, "k", bytes);
+    }
+
+    @Test
+    void onlyATakeOverAcceptsABucketWhoseVersionsCannotBeUsed() throws Exception {
+        StorageClass.Tier place = new StorageClass.Tier("r", "b", "", "", false);
+        remote.hasObjectLock = true;
+        remote.isNamedInSettings = true;
+        remote.obstacleToVersions = "its key may not delete versions";
+        assertThatThrownBy(() -> tiers.define("COLD", "", place, false)).hasMessage(remote.obstacleToVersions);
+
+        StorageClass cold = tiers.define("COLD", "", place, true);
+        tiers.claim(cold, true);
+        assertThat(tiers.classes().all()).singleElement().satisfies(defined -> {
+            assertThat(defined.tier()).isEqualTo(place);
+            assertThat(defined.takesLocked()).isFalse();
+        });
+        assertThat(tiers.own(cold).id()).isEqualTo(cold.id());
+
+        remote.obstacleToVersions = "";
+        tiers.claim(cold, true);
+        assertThat(tiers.classes().all()).allMatch(StorageClass::takesLocked);
+    }
+
+    @Test
+    void theFirstSearchForLockedVersionsIsRepeatedSoon() throws Exception {
+        put(bucket, "k", LARGE);
+        transition("k", tier(false));
+        finish(mover);
+        finish(upkeep);
+        assertThat(TierLocks.stored(metadata).read().value().values())
+                .singleElement()
+                .matches(found -> !found.exposes());
+
+        // A group that has only now reached the cluster's version shows its locks in the same way.
+        change(head("k"), RETENTION);
+        ahead = ahead.plusMinutes(2);
+        finish(upkeep);
+        assertThat(TierLocks.stored(metadata).read().value().values())
+                .singleElement()
+                .matches(TierLocks::exposes);
     }
 
     @Test

@@ -28,6 +28,11 @@ public final class MemoryTierBucket implements TierBucket {
     public final Map<String, TierLock> locks = new ConcurrentHashMap<>();
     public volatile boolean hasObjectLock;
     public volatile boolean isNamedInSettings;
+    public volatile String obstacleToVersions = "";
+
+    /** The objects whose reads are refused. */
+    public final Set<String> denied = ConcurrentHashMap.newKeySet();
+
     public final AtomicInteger reads = new AtomicInteger();
 
     /** The objects that a rule of the remote has archived. Only the first kind shows that in a listing. */
@@ -75,6 +80,9 @@ public final class MemoryTierBucket implements TierBucket {
     public byte[] get(String name, long offset, int length) throws RemoteException {
         mayFail();
         reads.incrementAndGet();
+        if (denied.contains(name)) {
+            throw new RemoteException(403, "AccessDenied", "");
+        }
         byte[] bytes = objects.get(name);
         if (bytes == null) {
             throw new RemoteException(404, "NoSuchKey", "");
@@ -106,8 +114,8 @@ public final class MemoryTierBucket implements TierBucket {
     }
 
     @Override
-    public boolean keepsVersions() {
-        return hasObjectLock;
+    public Versioning testVersioning() {
+        return new Versioning(hasObjectLock, obstacleToVersions);
     }
 
     @Override
