@@ -4,6 +4,7 @@ import static io.coffer.it.model.Bucket.Trait.LOCKABLE;
 import static io.coffer.it.model.Bucket.Trait.VERSIONED;
 import static io.coffer.it.model.Bucket.Trait.WATCHED;
 
+import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.it.CofferCommand;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.event.Webhook;
@@ -60,7 +61,10 @@ final class Scene implements AutoCloseable {
         environment.put("COFFER_ENCRYPTION_CUSTOMER_KEYS", "always");
         environment.put("COFFER_LIFECYCLE_LOOK", "1s");
         Host other = Deployment.launchServer(remote, directory.resolve("remote"), 1, environment);
-        environment.put("COFFER_LOCKS_TIERS", other.root.endpoint() + "/" + Operator.LOCKED_TIER_BUCKET);
+        environment.put(
+                "COFFER_LOCKS_TIERS",
+                LockSettings.entry(
+                        other.root.endpoint().toString(), StoreProcess.ACCESS_KEY, Operator.LOCKED_TIER_BUCKET));
         // A cluster has no key store without a root key.
         if (random.nextBoolean() || deployment == Deployment.CLUSTER) {
             environment.put(

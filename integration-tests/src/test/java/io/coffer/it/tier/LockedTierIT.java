@@ -55,7 +55,8 @@ class LockedTierIT {
                         "-Dcoffer.clock-error-millis="
                                 + Duration.ofMinutes(minutesAhead).toMillis(),
                         "COFFER_LOCKS_TIERS",
-                        there.endpoint() + "/named," + there.endpoint() + "/lockless"));
+                        "http://%1$s@%2$s/named,http://%1$s@%2$s/lockless"
+                                .formatted(there.accessKey(), there.endpoint().getAuthority())));
         store = client(process);
     }
 
@@ -158,6 +159,11 @@ class LockedTierIT {
                         store.secretKey()));
         assertThat(moved.status()).isEqualTo(409);
         assertThat(moved.text()).contains("locks.tiers");
+
+        // Another key may belong to a tenant that has a bucket of the same name.
+        RawResponse rekeyed = order("remotes/minio", Map.of("accessKey", "OTHER", "secretKey", "other-secret"));
+        assertThat(rekeyed.status()).isEqualTo(409);
+        assertThat(rekeyed.text()).contains("http://OTHER@" + there.endpoint().getAuthority() + "/named");
     }
 
     private void deletionsFreeTheSpaceThatNoRetentionKeeps() throws Exception {

@@ -515,7 +515,7 @@ class RaftLogEntryFormatTest {
                                 + "3 reopen_partition, 104 put_object, 105 delete_object, 106 delete_objects, 107 create_upload, 108 "
                                 + "put_part, 109 complete_upload, 110 abort_upload, 111 forget_extents, 112 release_parts, 113 apply_settings, 114 change_version, 120 append_object, 121 compose_object, 122 rename_object, 123 purge_partition, 124 renew_seals, 140 raise_group_version, 150 replace_stand_in, 231 fence_volumes, 470 postpone_extents"
                                 + ", 342 replace_runs, 343 queue_revisit, 344 finish_revisit, 550 set_classes, 551 queue_moves, 552 finish_moves, 553 begin_restore, 554 finish_restore, 555 keep_copy, 360 set_quota, 361 charge_bucket, 362 note_charged, 363 request_grant, 364 set_allowance, 380 record_traffic, 381 record_sizes, 382 expire_usage, 450 set_rates"
-                                + ", 520 set_subscriptions, 521 advance_cursor, 522 watch_changes, 523 trim_change_log, 524 limit_change_logs"
+                                + ", 520 set_subscriptions, 521 advance_cursor, 522 watch_changes, 523 trim_change_log, 524 limit_change_logs, 525 set_change_aside, 526 delete_set_aside"
                                 + ", 530 note_progress, 531 put_replica, 532 note_receipts, 533 forget_seen, 534 drop_absent"
                                 + ", 600 begin_cut, 601 count_cut, 602 cancel_cut, 603 fork_group, 604 end_fork, 605 drop_leftovers, 606 begin_split, 607 finish_split, 608 cancel_split, 609 fence_deletions"
                                 + ", 610 receive_rename, 611 finish_rename, 612 receive_compose, 613 receive_copy, 614 claim_source, 615 release_source, 616 begin_epochs, 617 reserve_source"

@@ -6,14 +6,14 @@ import java.util.regex.Pattern;
 /**
  * The exceptions to the rule that the bytes of a locked version stay in the cluster, at no weaker protection.
  *
- * @param tiers the buckets with Object Lock whose tiers may hold locked versions, each as the endpoint of its remote and its name, such as
- *     {@code https://s3.example.com/archive}. See docs/use/tiering.md#locked-versions
+ * @param tiers the buckets with Object Lock whose tiers may hold locked versions, each with the access key and the endpoint of its remote, as in
+ *     {@code https://ACCESS_KEY@s3.example.com/archive}. See docs/use/tiering.md#locked-versions
  * @param allowWeakerProtection whether conversions and storage classes may move locked versions to a protection that tolerates fewer failures. See
  *     docs/concepts/protection.md#locked-versions
  */
 public record LockSettings(List<String> tiers, boolean allowWeakerProtection) {
 
-    private static final Pattern PLACE = Pattern.compile("https?://[^/@\\s]+/[A-Za-z0-9][A-Za-z0-9._-]+");
+    private static final Pattern PLACE = Pattern.compile("https?://[^/\\s]+@[^/@\\s]+/[A-Za-z0-9][A-Za-z0-9._-]+");
 
     public LockSettings() {
         this(List.of(), false);
@@ -24,13 +24,15 @@ public record LockSettings(List<String> tiers, boolean allowWeakerProtection) {
         for (String place : tiers) {
             if (!PLACE.matcher(place).matches()) {
                 throw new IllegalArgumentException(
-                        "tiers takes an endpoint and a bucket without a prefix, such as https://s3.example.com/archive, not "
+                        "tiers takes an access key, an endpoint and a bucket without a prefix, such as https://ACCESS_KEY@s3.example.com/archive, not "
                                 + place);
             }
         }
     }
 
-    public boolean names(String endpoint, String bucket) {
-        return tiers.contains(endpoint + "/" + bucket);
+    /** The entry that names a bucket. It includes the key, because at some stores each tenant has its own names for buckets. */
+    public static String entry(String endpoint, String accessKey, String bucket) {
+        int host = endpoint.indexOf("://") + "://".length();
+        return endpoint.substring(0, host) + accessKey + "@" + endpoint.substring(host) + "/" + bucket;
     }
 }

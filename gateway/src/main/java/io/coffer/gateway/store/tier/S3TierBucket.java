@@ -5,6 +5,7 @@ import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.gateway.core.cache.Caches;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.StorageClasses;
+import io.coffer.gateway.store.remote.Remote;
 import io.coffer.gateway.store.remote.RemoteClient;
 import io.coffer.gateway.store.remote.RemoteException;
 import io.coffer.gateway.store.remote.Remotes;
@@ -227,22 +228,24 @@ public final class S3TierBucket implements TierBucket {
     public boolean mayHoldLocked() throws RequestException {
         return !locks.tiers().isEmpty()
                 && remotes.find(tier.remote())
-                        .filter(remote -> mayHoldLockedAt(remote.endpoint()))
+                        .filter(remote -> mayHoldLockedAt(remote.endpoint(), remote.accessKey()))
                         .isPresent();
     }
 
     @Override
-    public boolean mayHoldLockedAt(String endpoint) {
+    public boolean mayHoldLockedAt(String endpoint, String accessKey) {
         // A new pairing gives that remote any endpoint.
-        return !tier.remote().equals(RemoteBucket.PAIR) && locks.names(endpoint, tier.bucket());
+        return !tier.remote().equals(RemoteBucket.PAIR)
+                && locks.tiers().contains(LockSettings.entry(endpoint, accessKey, tier.bucket()));
     }
 
     @Override
     public void lock(String name, TierLock lock) throws RemoteException, RequestException {
         RemoteVersions versions = versionsOf(name);
-        if (!mayHoldLockedAt(versions.client().remote().endpoint())) {
+        Remote remote = versions.client().remote();
+        if (!mayHoldLockedAt(remote.endpoint(), remote.accessKey())) {
             throw new RemoteException("the setting locks.tiers of this gateway does not name "
-                    + versions.client().remote().endpoint() + "/" + tier.bucket());
+                    + LockSettings.entry(remote.endpoint(), remote.accessKey(), tier.bucket()));
         }
         long now = clock.millis();
         Written known = writtenOf(versions);

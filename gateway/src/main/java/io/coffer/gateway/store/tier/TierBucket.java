@@ -50,8 +50,8 @@ public interface TierBucket {
     /** Whether the hosts' configuration allows locked versions in this place. */
     boolean mayHoldLocked() throws RequestException;
 
-    /** The same if its remote had another endpoint. */
-    boolean mayHoldLockedAt(String endpoint);
+    /** The same if its remote had another endpoint or key. */
+    boolean mayHoldLockedAt(String endpoint, String accessKey);
 
     /** Makes an object's lock at least as strong as the given one. It fails unless the place may hold locked versions, and the remote shows the lock afterwards. */
     void lock(String name, TierLock lock) throws RemoteException, RequestException;

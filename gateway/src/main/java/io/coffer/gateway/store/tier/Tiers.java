@@ -177,10 +177,10 @@ public final class Tiers implements Measured {
     }
 
     /** Whether the remote of a tier may get another endpoint. A store there could answer a recall with other bytes for a locked version. */
-    public boolean mayMove(StorageClass defined, String endpoint) throws RequestException {
+    public boolean mayMove(StorageClass defined, String endpoint, String accessKey) throws RequestException {
         TierLocks found = TierLocks.stored(metadata).read().value().get(idOf(defined));
         boolean hasLocked = defined.takesLocked() || (found != null && found.versions() > 0);
-        return !hasLocked || bucketOf(defined).mayHoldLockedAt(endpoint);
+        return !hasLocked || bucketOf(defined).mayHoldLockedAt(endpoint, accessKey);
     }
 
     private static void requireRoom(List<StorageClass> all, StorageClass added) throws RefusedException {

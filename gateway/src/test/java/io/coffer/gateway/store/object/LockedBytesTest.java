@@ -403,7 +403,7 @@ class LockedBytesTest extends RewriteFixture {
                     assertThat(found.versions()).isEqualTo(1);
                     assertThat(found.examples()).containsExactly("vault/k");
                 });
-        assertThat(tiers.mayMove(tiers.classes().all().getFirst(), "https://elsewhere"))
+        assertThat(tiers.mayMove(tiers.classes().all().getFirst(), "https://elsewhere", "KEY"))
                 .isFalse();
         assertHas(bucket, "k", bytes);
 

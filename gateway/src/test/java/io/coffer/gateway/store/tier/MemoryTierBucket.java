@@ -124,7 +124,7 @@ public final class MemoryTierBucket implements TierBucket {
     }
 
     @Override
-    public boolean mayHoldLockedAt(String endpoint) {
+    public boolean mayHoldLockedAt(String endpoint, String accessKey) {
         return false;
     }
 

@@ -27,6 +27,7 @@ import io.coffer.gateway.store.remote.RemoteClient;
 import io.coffer.gateway.store.remote.RemoteException;
 import io.coffer.gateway.store.remote.Remotes;
 import io.coffer.gateway.store.tier.ClassCatalog;
+import io.coffer.gateway.store.tier.LockSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -158,29 +159,34 @@ public final class RemoteRoutes {
             throw AdminException.invalid(String.valueOf(e.getMessage()));
         }
         request.note("endpoint", remote.endpoint());
-        if (!remote.endpoint().equals(before.endpoint())) {
-            requireNoLockedTier(remote);
+        boolean moves = !remote.endpoint().equals(before.endpoint());
+        if (moves || !remote.accessKey().equals(before.accessKey())) {
+            requireNoLockedTier(remote, moves);
         }
         if (!remote.connectsLike(before)) {
             test(remote);
         }
-        if (!before.endpoint().isEmpty() && !remote.endpoint().equals(before.endpoint())) {
+        if (!before.endpoint().isEmpty() && moves) {
             requireSameStore(remote);
         }
         remotes.put(remote);
     }
 
-    private void requireNoLockedTier(Remote remote) throws AdminException, RequestException {
+    /** @param moves whether the endpoint changes. A new key alone concerns only the tiers that the hosts name. */
+    private void requireNoLockedTier(Remote remote, boolean moves) throws AdminException, RequestException {
         for (StorageClass defined : classes.all()) {
             StorageClass.Tier tier = defined.tier();
             if (tier != null
                     && tier.remote().equals(remote.name())
-                    && !parts.tiers().mayMove(defined, remote.endpoint())) {
+                    && (moves || defined.takesLocked())
+                    && !parts.tiers().mayMove(defined, remote.endpoint(), remote.accessKey())) {
                 throw new AdminException(
                         409,
                         "InUse",
-                        "the storage class %s keeps locked versions at this remote; add %s/%s to the setting locks.tiers of the hosts first"
-                                .formatted(defined.name(), remote.endpoint(), tier.bucket()));
+                        "the storage class %s keeps locked versions at this remote; add %s to the setting locks.tiers of the hosts first"
+                                .formatted(
+                                        defined.name(),
+                                        LockSettings.entry(remote.endpoint(), remote.accessKey(), tier.bucket())));
             }
         }
     }
