@@ -2,6 +2,7 @@ package io.coffer.it.model;
 
 import io.coffer.it.LoopFileSystem;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,9 +55,18 @@ final class Faults {
     private void moveBallast() throws IOException {
         if (ballast != null) {
             Files.delete(ballast);
+            syncDirectoryOf(ballast);
         }
         LoopFileSystem disk = anyDisk(Choice.any(random, scene.store.hosts));
         ballast = Files.move(disk.leave(disk.freeBytes() / 10 * 9), disk.root().resolve("ballast"));
+        syncDirectoryOf(ballast);
+    }
+
+    /** A disk that vanishes would undo the change. */
+    private static void syncDirectoryOf(Path file) throws IOException {
+        try (FileChannel directory = FileChannel.open(file.getParent())) {
+            directory.force(true);
+        }
     }
 
     /** Call it after the round, because a backup of that round may have ended at any moment of the fault. */
