@@ -344,13 +344,7 @@ final class Checks {
             }
             for (JsonNode object : page.path("objects")) {
                 if (!object.path("verdict").asString().equals("DEGRADED")) {
-                    reported.put(
-                            String.join(
-                                    "/",
-                                    object.path("bucket").asString(),
-                                    object.path("key").asString(),
-                                    object.path("versionId").asString("").replaceFirst("^$", "null")),
-                            object);
+                    reported.put(Seen.nameInVerification(object), object);
                 }
             }
         }

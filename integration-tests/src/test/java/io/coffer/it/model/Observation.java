@@ -24,7 +24,7 @@ record Observation(Map<Bucket, Map<String, List<Seen>>> buckets) {
         return new Observation(all);
     }
 
-    /** The observed keys of the model, without the abandoned ones. */
+    /** The observed keys of the model. */
     List<Key> keys() {
         return buckets.keySet().stream().flatMap(bucket -> bucket.keys.stream()).toList();
     }

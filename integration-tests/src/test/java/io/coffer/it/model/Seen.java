@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A listed version with the result of reading it.
@@ -62,8 +63,9 @@ record Seen(Stored listed, @Nullable RawResponse head, long fingerprint, String 
                 // A rule may have archived it after the listing.
                 restore(listed);
             }
-            boolean mayPass =
-                    isRestoring ? attempts > FEW_ATTEMPTS || isBeingRestored(listed.site()) : Site.isPassing(answer);
+            boolean mayPass = isRestoring
+                    ? attempts > FEW_ATTEMPTS || isBeingRestored(listed.site()) || !isCalledLost(listed)
+                    : Site.isPassing(answer);
             return mayPass && (isRestoring || left.decrementAndGet() > 0) ? Site.describe(answer) : "";
         });
         return last.get();
@@ -73,6 +75,23 @@ record Seen(Stored listed, @Nullable RawResponse head, long fingerprint, String 
     private static boolean isBeingRestored(Site site) {
         return site.get("tier-backlog").path("restores").asLong() > 0
                 && !site.get("jobs/tier-restores").path("state").asString().equals("FAILING");
+    }
+
+    /** The job also fails because of other versions, and this one may wait for its next round. */
+    private static boolean isCalledLost(Stored listed) {
+        return listed.site().pages("verify", Map.of("readTiers", true)).stream()
+                .flatMap(page -> page.path("objects").valueStream())
+                .anyMatch(object -> object.path("verdict").asString().equals("LOST")
+                        && nameInVerification(object)
+                                .equals(String.join("/", listed.bucket(), listed.key(), listed.id())));
+    }
+
+    static String nameInVerification(JsonNode object) {
+        return String.join(
+                "/",
+                object.path("bucket").asString(),
+                object.path("key").asString(),
+                object.path("versionId").asString("").replaceFirst("^$", "null"));
     }
 
     boolean isReadable() {
