@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
  * Moves the bytes of this gateway's share of the queued keys to the places of their storage classes. A key leaves the queue only when all its
  * runs were found in place or moved, so any gateway can continue. Used by one thread.
  *
- * <p>A second mover sees only the locked runs that lie in remote tiers, and leaves the queue as it is. Neither a pause nor a backlog of the
- * first one can therefore leave a lock without effect.
+ * <p>A second mover sees only the locked runs that lie in remote tiers, and leaves the queue as it is. A pause of the first one, or
+ * its backlog of unlocked versions, therefore leaves no lock without effect.
  */
 public final class ClassMover implements Step {
 
@@ -161,10 +161,13 @@ public final class ClassMover implements Step {
                 && bytes < BYTES_PER_STEP
                 && isIn(bucket, partition, walks.getFirst().move())) {
             Walk walk = walks.removeFirst();
-            if (!rewrites.moving.add(walk.move())) {
+            // A lock that is extended during an upload queues the key with another sequence, and must wait for that
+            // upload.
+            Revisit key = new Revisit(id, walk.move().key(), 0);
+            if (!rewrites.moving.add(key)) {
                 continue;
             }
-            taken.add(walk.move());
+            taken.add(key);
             FoundRuns found = metadata.query(
                     partition.group(),
                     new FindRuns(

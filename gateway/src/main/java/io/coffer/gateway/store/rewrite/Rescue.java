@@ -83,7 +83,16 @@ final class Rescue implements TierUpkeep.Task {
                 continue;
             }
             ExtentSlice same = sameBytes(run, slice);
-            if (same != null && !isReadable(slice) && mayReplace(run, slice)) {
+            if (same != null && !isReadable(slice)) {
+                if (!mayReplace(run, slice)) {
+                    LOG.error(
+                            "a locked version of {}/{} cannot be read from its tier, and is not replaced by the copy in the tier {};"
+                                    + " keep the held objects there, and take it over again when the former tier answers",
+                            bucket.qualifiedName(),
+                            run.key(),
+                            tier.name());
+                    continue;
+                }
                 rewrites.buckets.settle(bucket);
                 RunRewriter.Result result =
                         rewrites.rewriter.rescue(rewrites.target(bucket, partition, List.of()), run, same);

@@ -76,7 +76,7 @@ public final class Rewrites implements Measured {
             "Bytes of locked versions that a conversion or a storage class has left in a safer place");
     final AtomicLong unfinished = new AtomicLong();
 
-    /** The queued keys that a {@link ClassMover} is working on, so that the other one does not fetch the same bytes. */
+    /** The keys that a {@link ClassMover} is working on, without sequences, so that the other one does not fetch the same bytes. */
     final Set<Revisit> moving = ConcurrentHashMap.newKeySet();
 
     private final ClusterMapCache maps;
