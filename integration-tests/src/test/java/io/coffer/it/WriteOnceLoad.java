@@ -1,5 +1,7 @@
 package io.coffer.it;
 
+import io.coffer.it.store.HostNames;
+import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,13 +15,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.http.conn.DnsResolver;
-import org.apache.http.impl.conn.SystemDefaultDnsResolver;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.metrics.CoreMetric;
 import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.http.apache.ApacheHttpClient;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.metrics.MetricCollection;
 import software.amazon.awssdk.metrics.MetricPublisher;
 import software.amazon.awssdk.regions.Region;
@@ -49,7 +49,7 @@ public final class WriteOnceLoad implements AutoCloseable {
 
     /** Makes the bucket and starts. */
     public WriteOnceLoad(URI endpoint, String bucket, Random random) {
-        this(endpoint, bucket, random, SystemDefaultDnsResolver.INSTANCE);
+        this(endpoint, bucket, random, InetAddress::getAllByName);
     }
 
     /**
@@ -57,7 +57,7 @@ public final class WriteOnceLoad implements AutoCloseable {
      *
      * @param names knows the endpoint's name; the stock client tries one address after the other
      */
-    public WriteOnceLoad(URI endpoint, String bucket, Random random, DnsResolver names) {
+    public WriteOnceLoad(URI endpoint, String bucket, Random random, HostNames names) {
         this(
                 endpoint,
                 bucket,
@@ -67,13 +67,13 @@ public final class WriteOnceLoad implements AutoCloseable {
     }
 
     /** The same for a store that has generated its own key. */
-    public WriteOnceLoad(URI endpoint, String bucket, Random random, DnsResolver names, AwsBasicCredentials key) {
+    public WriteOnceLoad(URI endpoint, String bucket, Random random, HostNames names, AwsBasicCredentials key) {
         this.bucket = bucket;
         this.s3 = S3Client.builder()
                 .endpointOverride(endpoint)
                 .region(Region.US_EAST_1)
                 .forcePathStyle(true)
-                .httpClientBuilder(ApacheHttpClient.builder()
+                .httpClientBuilder(Apache5HttpClient.builder()
                         .socketTimeout(Duration.ofSeconds(20))
                         .dnsResolver(names))
                 .overrideConfiguration(configuration -> configuration.addMetricPublisher(new Retries()))

@@ -11,6 +11,7 @@ import com.amazonaws.services.s3.AmazonS3ClientBuilder;
 import io.coffer.deploy.cli.admin.AdminClient;
 import io.coffer.gateway.core.outbound.Trust;
 import io.coffer.it.StoreProcess;
+import io.coffer.it.store.HostNames;
 import io.coffer.rules.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +37,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.apache.http.conn.ssl.SSLConnectionSocketFactory;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.http.apache.ApacheHttpClient;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
@@ -129,8 +130,8 @@ final class GuideStore implements AutoCloseable {
 
     S3ClientBuilder sdkV2(String host, String region) {
         return S3Client.builder()
-                .httpClientBuilder(ApacheHttpClient.builder()
-                        .dnsResolver(GuideStore::resolve)
+                .httpClientBuilder(Apache5HttpClient.builder()
+                        .dnsResolver((HostNames) GuideStore::resolve)
                         .tlsTrustManagersProvider(() -> trust))
                 .endpointOverride(at(host))
                 .region(Region.of(region))

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
-import software.amazon.awssdk.http.apache.ApacheHttpClient;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.model.Credentials;
@@ -140,7 +140,7 @@ class TenantCommandsIT {
                         .endpointOverride(store.endpoint())
                         .region(Region.US_EAST_1)
                         .credentialsProvider(hers.credentials())
-                        .httpClientBuilder(ApacheHttpClient.builder())
+                        .httpClientBuilder(Apache5HttpClient.builder())
                         .build()) {
             session = sts.assumeRole(request -> request.roleArn(role).roleSessionName("desk"))
                     .credentials();

@@ -20,6 +20,7 @@ import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.apache.ApacheHttpClient;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.http.crt.AwsCrtHttpClient;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
@@ -54,13 +55,16 @@ class SdkV2SyncIT {
     }
 
     private enum Transport {
-        APACHE,
+        APACHE_4,
+        APACHE_5,
         URL_CONNECTION,
         CRT;
 
+        @SuppressWarnings("deprecation") // Many programs still use version 4.
         SdkHttpClient open() {
             return switch (this) {
-                case APACHE -> ApacheHttpClient.create();
+                case APACHE_4 -> ApacheHttpClient.create();
+                case APACHE_5 -> Apache5HttpClient.create();
                 case URL_CONNECTION -> UrlConnectionHttpClient.create();
                 case CRT -> AwsCrtHttpClient.create();
             };
@@ -69,7 +73,7 @@ class SdkV2SyncIT {
 
     @Test
     void worksWithoutChecksumsAndWithoutChunks() {
-        try (SdkHttpClient http = ApacheHttpClient.create();
+        try (SdkHttpClient http = Apache5HttpClient.create();
                 S3Client s3 = client(http)
                         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                         .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
