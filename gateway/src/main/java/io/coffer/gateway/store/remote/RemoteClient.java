@@ -42,7 +42,7 @@ public final class RemoteClient implements AutoCloseable {
 
     private static final ScopedValue<UnaryOperator<InputStream>> SENT = ScopedValue.newInstance();
 
-    private final Remote remote;
+    private volatile Remote remote;
     private final URI endpoint;
     private final AwsBasicCredentials credentials;
     private final SdkHttpClient connections;
@@ -78,6 +78,16 @@ public final class RemoteClient implements AutoCloseable {
 
     public Remote remote() {
         return remote;
+    }
+
+    /** Takes a new definition of the remote, unless that needs other connections or keys. Calls that are under way go on. */
+    boolean redefine(Remote next, String secretKey) {
+        boolean fits = remote.connectsLike(next.withSealed(remote.sealed()))
+                && credentials.secretAccessKey().equals(secretKey);
+        if (fits) {
+            remote = next;
+        }
+        return fits;
     }
 
     /** Encrypts bodies that only the holders of the remote's secret key may read. */

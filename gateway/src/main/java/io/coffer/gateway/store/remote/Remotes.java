@@ -116,7 +116,7 @@ public final class Remotes implements AutoCloseable {
         return remotes.stream().filter(remote -> !remote.name().equals(name)).toList();
     }
 
-    /** The shared client of a remote, which the caller must not close. A new definition of the remote ends its calls. */
+    /** The shared client of a remote, which the caller must not close. New keys or a new address end its calls. */
     public RemoteClient client(String name) throws RequestException, RemoteException {
         Remote remote = find(name).orElseThrow(() -> new RemoteException("there is no remote '" + name + "'"));
         RemoteClient known = clients.get(name);
@@ -125,7 +125,7 @@ public final class Remotes implements AutoCloseable {
         }
         synchronized (clients) {
             known = clients.get(name);
-            if (known != null && known.remote().equals(remote)) {
+            if (known != null && known.redefine(remote, secretKeyOf(remote))) {
                 return known;
             }
             RemoteClient opened = open(remote);
@@ -139,10 +139,14 @@ public final class Remotes implements AutoCloseable {
 
     /** A new client, which the caller closes. The remote need not be stored. */
     public RemoteClient open(Remote remote) throws RemoteException {
+        return new RemoteClient(remote, secretKeyOf(remote), guard);
+    }
+
+    private String secretKeyOf(Remote remote) throws RemoteException {
         try {
             byte[] secret = sealer.open(
                     sealedFor(remote), ByteBuffer.wrap(Base64.getDecoder().decode(remote.sealed())));
-            return new RemoteClient(remote, new String(secret, StandardCharsets.UTF_8), guard);
+            return new String(secret, StandardCharsets.UTF_8);
         } catch (GeneralSecurityException e) {
             throw new RemoteException("the key of the remote '" + remote.name()
                     + "' was sealed with another cluster key; set the remote again");
