@@ -4,6 +4,7 @@ import io.coffer.common.codec.Messages;
 import io.coffer.common.id.VersionId;
 import io.coffer.proto.metadata.ProvenanceMessages;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,9 +45,8 @@ public record Provenance(
      * The last attempt to send a version to one destination.
      *
      * @param generation that of the destination
-     * @param revision that of the version
-     * @param copy the version's id at a store with other ids, which is empty if that has no versioning; null if it has no copy. At a Coffer it is
-     *     empty if only a change of the version has failed, and otherwise null
+     * @param revision that of the version, or {@link #ARRIVED_BEFORE}
+     * @param copy the version's id at a store with other ids, which is empty if that has no versioning; null if it has no copy
      * @param upload the id of the unfinished upload at such a store; empty for none
      */
     public record Receipt(
@@ -56,8 +56,26 @@ public record Provenance(
             boolean failed,
             @Nullable String copy,
             String upload) {
+        /** The revision of a failed attempt that follows a successful one of its generation. It needs version 7 of the cluster. */
+        private static final int ARRIVED_BEFORE = -1;
+
         public boolean isComplete() {
             return !failed && upload.isEmpty();
+        }
+
+        /** Whether the version has arrived in this generation. A copy does not prove that, because it may be from an earlier one. */
+        public boolean hasArrived() {
+            return isComplete() || revision == ARRIVED_BEFORE;
+        }
+
+        /** This receipt as the successor of another one. A failure keeps the record that the version has arrived. */
+        public Receipt after(@Nullable Receipt before) {
+            boolean keepsArrival = failed
+                    && before != null
+                    && before.hasArrived()
+                    && before.generation == generation
+                    && Objects.equals(before.copy, copy);
+            return keepsArrival ? new Receipt(destination, generation, ARRIVED_BEFORE, true, copy, upload) : this;
         }
 
         public ProvenanceMessages.Receipt toMessage() {

@@ -148,14 +148,9 @@ public final class ReplicationDestination {
      * that lacks it has deleted it, or gets it from another site.
      */
     public boolean isOwed(ObjectVersion version) {
-        return !hasArrived(receipt(version)) && (isOwn(version) || (kind != Kind.WRITE_BACK && isResent(version)));
-    }
-
-    /** Release 0.3.0 noted a failed resynchronisation with the former copy, so a copy marks an arrival only if a change may have failed. */
-    private boolean hasArrived(Provenance.@Nullable Receipt receipt) {
-        return receipt != null
-                && receipt.generation() == generation.millis()
-                && (receipt.isComplete() || (receipt.copy() != null && receipt.revision() > 0));
+        Provenance.Receipt receipt = receipt(version);
+        boolean hasArrived = receipt != null && receipt.generation() == generation.millis() && receipt.hasArrived();
+        return !hasArrived && (isOwn(version) || (kind != Kind.WRITE_BACK && isResent(version)));
     }
 
     public Provenance.@Nullable Receipt receipt(ObjectVersion version) {
@@ -164,31 +159,29 @@ public final class ReplicationDestination {
 
     /** The receipt for the version as it is now. */
     public ReplicaCommand.VersionReceipt receiptFor(ObjectVersion version, @Nullable String copy, String upload) {
-        return receiptFor(version, generation.millis(), false, copy, upload);
+        return receiptFor(version, false, copy, upload);
     }
 
-    /** The receipt of a failed attempt. It keeps the generation in which the version has last arrived, and marks that arrival with a copy. */
+    /** The receipt of a failed attempt. It keeps the last copy and the unfinished upload. */
     public ReplicaCommand.VersionReceipt failureOf(ObjectVersion version) {
         Provenance.Receipt before = receipt(version);
-        if (before == null) {
-            return receiptFor(version, generation.millis(), true, null, "");
-        }
-        String copy = before.copy() == null && hasArrived(before) ? "" : before.copy();
-        return receiptFor(
-                version, copy == null ? generation.millis() : before.generation(), true, copy, before.upload());
+        return before == null
+                ? receiptFor(version, true, null, "")
+                : receiptFor(version, true, before.copy(), before.upload());
     }
 
     /** The receipt of an attempt that has made a copy, but not with all attributes. */
     public ReplicaCommand.VersionReceipt failureOf(ObjectVersion version, String copy) {
-        return receiptFor(version, generation.millis(), true, copy, "");
+        return receiptFor(version, true, copy, "");
     }
 
     private ReplicaCommand.VersionReceipt receiptFor(
-            ObjectVersion version, long ofGeneration, boolean failed, @Nullable String copy, String upload) {
+            ObjectVersion version, boolean failed, @Nullable String copy, String upload) {
         return new ReplicaCommand.VersionReceipt(
                 version.key(),
                 version.version(),
-                new Provenance.Receipt(id, ofGeneration, version.provenance().revision(), failed, copy, upload));
+                new Provenance.Receipt(
+                        id, generation.millis(), version.provenance().revision(), failed, copy, upload));
     }
 
     public Subscription subscription(int lane) {

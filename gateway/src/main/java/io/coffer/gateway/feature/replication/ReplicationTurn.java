@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.replication;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -318,7 +319,10 @@ final class ReplicationTurn {
                 progress = progress.with(progress.setAside().minus(key, id.sequence()));
             };
         }
-        parts.site().objects().replicas().note(bucket, List.of(destination.failureOf(failed)), List.of());
+        // Before version 7, a failure would erase the record of the arrival. The change is outstanding without it too.
+        if (destination.isOwed(failed) || parts.site().metadata().hasReached(KnownVersions.EVENT_HOLDS)) {
+            parts.site().objects().replicas().note(bucket, List.of(destination.failureOf(failed)), List.of());
+        }
         SetAside.Failure failure = new SetAside.Failure(
                 key,
                 id.sequence(),

@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.SourceEntry;
 import io.coffer.gateway.feature.replication.adopt.Adoption;
@@ -61,6 +62,16 @@ class ReplicationFormatTest {
     @Test
     void theNameOfADestinationInReceipts() {
         assertThat(new RemoteBucket("west", "photos").id()).isEqualTo(0x47675d2e905bd885L);
+    }
+
+    @Test
+    void aFailureAfterAnArrival() {
+        Provenance.Receipt failure =
+                new Provenance.Receipt(1, 2, 4, true, "c", "").after(new Provenance.Receipt(1, 2, 3, false, "c", ""));
+        assertThat(HexFormat.of().formatHex(failure.toMessage().toByteArray()))
+                .isEqualTo("090100000000000000" + "1002" + "18ffffffff0f" + "2001" + "2a0163");
+        assertThat(Provenance.Receipt.fromMessage(failure.toMessage()).hasArrived())
+                .isTrue();
     }
 
     @Test

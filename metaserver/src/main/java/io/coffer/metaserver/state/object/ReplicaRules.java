@@ -251,12 +251,18 @@ public final class ReplicaRules {
 
     private static void note(PartitionScope scope, ReplicaCommand.NoteReceipts c) throws RefusedException {
         requireBatch(c.receipts().size() + c.skipped().size());
+        boolean keepsArrivals = ClusterVersionRules.hasReached(scope.tx(), KnownVersions.EVENT_HOLDS);
         for (ReplicaCommand.VersionReceipt noted : c.receipts()) {
             scope.checkKey(noted.key());
             KeyVersions versions = new KeyVersions(scope, noted.key());
             StoredVersion version = versions.find(new VersionSelector.Exact(noted.version()));
             if (version != null) {
-                versions.store(version.withProvenance(version.provenance().with(noted.receipt())));
+                Provenance provenance = version.provenance();
+                Provenance.Receipt receipt = noted.receipt();
+                if (keepsArrivals) {
+                    receipt = receipt.after(provenance.receipt(receipt.destination()));
+                }
+                versions.store(version.withProvenance(provenance.with(receipt)));
             }
         }
         boolean adopts =

@@ -116,7 +116,6 @@ public record ForeignLink(Site site, Bucket bucket, ReplicationDestination desti
                 Provenance.Receipt receipt = destination.receipt(version);
                 boolean copied = copyOf(version) != null
                         && (receipt == null
-                                || receipt.failed()
                                 || receipt.generation()
                                         == destination.generation().millis());
                 if (!version.key().equals(wanted.key()) || (copied && newer < 0)) {
