@@ -87,7 +87,11 @@ public sealed interface TransferCommand<R extends Reply> extends BucketGroupComm
         }
     }
 
-    /** The second step, in the partition of the old key. It deletes the source if the rename's source version is still current, and else does nothing. */
+    /**
+     * The second step, in the partition of the old key. It deletes the source if the rename's source version is still current. From version 7 of the
+     * cluster, a rename without its reservation gets SPLITTING while another one has reserved the source, and SOURCE_CHANGED if the source is gone.
+     * A repetition with the token of a successful step does nothing.
+     */
     record FinishRename(ObjectCommand.RenameObject rename) implements TransferCommand<Reply.Done> {
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {

@@ -19,6 +19,7 @@ import io.coffer.common.metadata.object.TransferCommand;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.split.RenameHold;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.io.IOException;
@@ -34,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe; blocks.
  *
  * <p>A rename commits the new key before it deletes the old one, and deletes only the version that it has moved. So a failure at any point leaves the
- * object under at least one key. The source is reserved for both steps, so that only one of several renames gets it.
+ * object under at least one key. The source is reserved for both steps, so that only one of several renames gets it. A rename that outlasts its
+ * reservation fails if another one may have taken the source.
  */
 public final class Transfers {
     /** How often the work starts while its sources are being replaced. */
@@ -59,7 +61,7 @@ public final class Transfers {
             VersionId moved = reply.source();
             if (moved != null) {
                 new RenameHold<>(metadata).awaitEnd(RenameHold.ABANDONED);
-                atSource(rename, moved, TransferCommand.FinishRename::new);
+                finish(rename, moved);
             }
             return reply.put();
         } catch (RefusedException e) {
@@ -67,6 +69,21 @@ public final class Transfers {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the rename was given up");
+        }
+    }
+
+    /** The first step is not undone, because it may have replaced an object, and clients may have read the new key. */
+    private void finish(Rename rename, VersionId moved) throws RefusedException, RequestException {
+        try {
+            atSource(rename, moved, TransferCommand.FinishRename::new);
+        } catch (RefusedException e) {
+            if (e.refusal() != Refusal.SOURCE_CHANGED) {
+                throw e;
+            }
+            throw new RequestException(
+                    RequestError.OPERATION_ABORTED,
+                    "The rename was interrupted, and another request has renamed, replaced or deleted its source."
+                            + " The new key has received a copy of the object. Check both keys.");
         }
     }
 

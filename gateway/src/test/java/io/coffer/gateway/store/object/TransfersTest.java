@@ -209,6 +209,74 @@ final class TransfersTest extends SplitFixture {
         assertThat(listed()).containsExactly("z");
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, y", "false, z", "false, b", "true, y", "true, z", "true, b"})
+    void aStalledRenameFailsIfAnotherHasWon(boolean betweenTheSteps, String rivalsKey) throws Exception {
+        write(bucket, "a", 5000, plain);
+        before(
+                message -> betweenTheSteps
+                        ? message instanceof TransferCommand.FinishRename
+                        : message instanceof TransferCommand.ReceiveRename c && c.payload() != null,
+                () -> {
+                    ahead = Duration.ofSeconds(31);
+                    return rename(renaming(bucket, "a", rivalsKey));
+                });
+
+        assertThat(outcome(() -> rename(withToken(TOKEN)))).isEqualTo(RequestError.OPERATION_ABORTED);
+
+        assertThat(outcome(() -> rename(withToken(TOKEN)))).isEqualTo(RequestError.OPERATION_ABORTED);
+        assertThat(listed()).containsOnly(rivalsKey, "z");
+    }
+
+    @Test
+    void aStalledRenameWithoutARivalSucceedsAndCanBeRepeated() throws Exception {
+        write(bucket, "a", 5000, plain);
+        before(TransferCommand.FinishRename.class::isInstance, () -> ahead = Duration.ofSeconds(31));
+
+        assertThat(rename(withToken(TOKEN))).isEqualTo(rename(withToken(TOKEN)));
+        assertThat(listed()).containsExactly("z");
+    }
+
+    @Test
+    void aStalledRenameLeavesTheSourceToARivalThatHasReservedIt() throws Exception {
+        write(bucket, "a", 5000, plain);
+        Rename rival = new Rename(
+                bucket,
+                "a",
+                null,
+                ObjectCondition.NONE,
+                "y",
+                ObjectCondition.NONE,
+                new ClientToken(4, 5, TOKEN.fingerprint()));
+        group.intercept(Interceptor.failing(new IOException("crash"))
+                .when(call -> call.message() instanceof TransferCommand.FinishRename));
+        assertThatThrownBy(() -> rename(withToken(TOKEN))).hasRootCauseMessage("crash");
+        ahead = Duration.ofSeconds(31);
+        assertThatThrownBy(() -> rename(rival)).hasRootCauseMessage("crash");
+        group.intercept(Interceptor.NONE);
+
+        assertThat(outcome(() -> rename(withToken(TOKEN)))).isEqualTo(RequestError.SERVICE_UNAVAILABLE);
+        rename(rival);
+
+        assertThat(outcome(() -> rename(withToken(TOKEN)))).isEqualTo(RequestError.OPERATION_ABORTED);
+    }
+
+    @Test
+    void aReplacedSourceCanBeRenamedWhileTheFirstRenameFinishes() throws Exception {
+        write(bucket, "a", 5000, plain);
+        before(TransferCommand.FinishRename.class::isInstance, () -> {
+            for (String key : List.of("b", "y")) {
+                write(bucket, "a", 7, plain);
+                rename(renaming(bucket, "a", key));
+            }
+            return null;
+        });
+
+        rename(renaming(bucket, "a", "z"));
+
+        assertThat(listed()).containsExactly("b", "y", "z");
+    }
+
     @Test
     void aRenameThatIsRefusedOrGivenUpLeavesItsSourceToOthers() throws Exception {
         write(bucket, "a", 5000, plain);

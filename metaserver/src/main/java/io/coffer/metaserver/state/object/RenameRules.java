@@ -65,6 +65,26 @@ final class RenameRules {
         }
     }
 
+    /** Whether the second step of a rename between partitions has succeeded with this token and these parameters. */
+    static boolean hasFinished(Transaction tx, @Nullable ClientToken token, VersionId source) {
+        if (token == null) {
+            return false;
+        }
+        StoredToken done = tx.get(ObjectRows.CLIENT_TOKENS, row(ofSecondStep(token, source)));
+        return done != null && done.fingerprint().equals(token.fingerprint());
+    }
+
+    static void rememberFinish(PartitionScope scope, @Nullable ClientToken token, VersionId source) {
+        if (token != null) {
+            remember(scope, ofSecondStep(token, source), new PutReply(source, false, 0), null);
+        }
+    }
+
+    /** The second step has its own row, which no request with this token can take for its answer. */
+    private static ClientToken ofSecondStep(ClientToken token, VersionId source) {
+        return new ClientToken(token.high(), token.low() ^ source.sequence(), token.fingerprint());
+    }
+
     private static byte[] row(ClientToken token) {
         return ObjectRows.clientToken(token.high(), token.low());
     }

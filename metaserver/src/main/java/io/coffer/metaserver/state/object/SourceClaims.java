@@ -15,13 +15,14 @@ import io.coffer.metaserver.store.Transaction;
 import io.coffer.proto.metadata.SplitMessages;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
 /**
- * Keeps the sources of renames between partitions for their second steps. A reservation keeps other renames away, so that only one of them wins. A claim
- * keeps every command away, so that no other write uses the room of an uncharged rename's source. Both last for a few commits, so a group has one row
- * for each kind, and only that of the claims is read by every command.
+ * Keeps the sources of renames between partitions for their second steps. A reservation keeps other renames away, so that only one of them wins. It
+ * outlasts its source, as the proof that no other rename has taken that source. A claim keeps every command away, so that no other write uses the room of an
+ * uncharged rename's source. Both last for a few commits, so a group has one row for each kind, and only that of the claims is read by every command.
  */
 public final class SourceClaims {
     /** After this time the gateway counts as failed. */
@@ -115,9 +116,26 @@ public final class SourceClaims {
     /** Refuses a rename within the partition with SPLITTING while another rename has reserved its source. */
     static void requireUnreserved(PartitionScope scope, String source) throws RefusedException {
         if (inForce(scope.tx(), scope.stamp(), RESERVATIONS).stream()
-                .anyMatch(other ->
-                        other.bucket().equals(scope.bucket()) && other.source().equals(source))) {
+                .anyMatch(other -> other.bucket().equals(scope.bucket())
+                        && other.source().equals(source)
+                        && other.hasItsSource(scope.tx()))) {
             throw new RefusedException(Refusal.SPLITTING);
+        }
+    }
+
+    /**
+     * Lets a rename finish if it still has its reservation, or if its source is current and free. SPLITTING while another rename may yet take the
+     * source, and SOURCE_CHANGED if one may have taken it.
+     */
+    static void requireWinner(PartitionScope scope, ObjectCommand.RenameObject c, boolean sourceIsCurrent)
+            throws RefusedException {
+        boolean wins = inForce(scope.tx(), scope.stamp(), RESERVATIONS).stream()
+                .filter(reservation -> reservation.hasSourceOf(c))
+                .findAny()
+                .map(reservation -> reservation.isOf(c))
+                .orElse(sourceIsCurrent);
+        if (!wins) {
+            throw new RefusedException(sourceIsCurrent ? Refusal.SPLITTING : Refusal.SOURCE_CHANGED);
         }
     }
 
@@ -146,7 +164,8 @@ public final class SourceClaims {
         return claims == null
                 ? List.of()
                 : claims.stream()
-                        .filter(claim -> claim.untilMillis() > stamp.nowMillis() && claim.hasItsSource(tx))
+                        .filter(claim -> claim.untilMillis() > stamp.nowMillis())
+                        .filter(claim -> Arrays.equals(row, RESERVATIONS) || claim.hasItsSource(tx))
                         .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.object;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -15,6 +16,7 @@ import io.coffer.common.metadata.object.TransferCommand;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.bucket.Revisits;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.store.Transaction;
 import org.jspecify.annotations.Nullable;
@@ -74,11 +76,19 @@ public final class TransferRules {
 
     private static Reply finish(Transaction tx, Stamp stamp, ObjectCommand.RenameObject c) throws RefusedException {
         PartitionScope scope = PartitionScope.enter(tx, stamp, c.partition(), c.source());
-        SourceClaims.release(scope, c);
+        VersionId moved = c.sourceVersion();
         StoredVersion current = new KeyVersions(scope, c.source()).current();
-        if (current != null
-                && c.sourceVersion() != null
-                && current.sequence() == c.sourceVersion().sequence()) {
+        boolean isCurrent = current != null && moved != null && current.sequence() == moved.sequence();
+        if (moved != null && ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS)) {
+            if (RenameRules.hasFinished(tx, c.token(), moved)) {
+                return Reply.DONE;
+            }
+            SourceClaims.requireWinner(scope, c, isCurrent);
+            RenameRules.rememberFinish(scope, c.token(), moved);
+        }
+
+        SourceClaims.release(scope, c);
+        if (isCurrent) {
             RenameRules.deleteSource(scope, c);
         }
         return Reply.DONE;

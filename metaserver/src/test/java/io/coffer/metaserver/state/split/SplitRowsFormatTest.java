@@ -161,6 +161,32 @@ final class SplitRowsFormatTest {
     }
 
     @Test
+    void theRecordOfASecondStepKeepsItsBytes() {
+        metadata.tell(PARENT, new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+        Bucket bucket = metadata.given().bucket("photos", TestGroup.OWNER);
+        metadata.given().object(bucket, "a", 10);
+        Partition whole = bucket.partitions().getFirst();
+        PartitionRef ref = new PartitionRef(bucket.id(), whole.id(), whole.epoch());
+        VersionId version = metadata.ask(
+                        PARENT, new ObjectQuery.GetObject(ref, "a", VersionSelector.LATEST, Window.NONE))
+                .version()
+                .version();
+
+        metadata.tell(
+                PARENT,
+                new TransferCommand.FinishRename(
+                        rename(ref, "a", version, new ClientToken(7, 8, ByteBuffer.allocate(1)))));
+
+        ByteBuffer row = metadata.read(
+                PARENT,
+                store -> store.begin()
+                        .get(
+                                new Table<>(Family.CLIENT_TOKENS, ScalarRows.BYTES),
+                                HexFormat.of().parseHex("0000000000000007" + "000665172898800b")));
+        assertThat(HexFormat.of().formatHex(ScalarRows.BYTES.encode(row))).isEqualTo("0a01001209090380982817650600");
+    }
+
+    @Test
     void theOutgrownGroupsKeepTheirText() {
         OutgrownGroups groups = new OutgrownGroups(List.of(
                 new OutgrownGroups.Entry(new GroupId(100), new BucketId(7), OutgrownGroups.Limit.LOAD),
