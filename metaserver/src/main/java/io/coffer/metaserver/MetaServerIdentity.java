@@ -14,8 +14,9 @@ import org.slf4j.LoggerFactory;
 
 /** Whose a metaserver's directory is: what its {@code identity} file says. See {@code docs/internals/formats/raft-storage.md}. */
 public record MetaServerIdentity(ClusterId cluster, NodeId node) {
+    public static final String FILE = "identity";
+
     private static final Logger LOG = LoggerFactory.getLogger(MetaServerIdentity.class);
-    private static final String FILE = "identity";
     private static final int BYTES = 64;
     private static final long MAGIC = 0x434f_4652_4d45_5441L; // COFRMETA
     private static final int VERSION = 1;

@@ -22,14 +22,28 @@ public final class DirectoryNames {
     private DirectoryNames() {}
 
     /**
-     * Returns the absolute path without links. The directory need not exist.
+     * Returns the absolute path without links. The directory need not exist, and its disk need not work.
      *
      * @throws IOException if the locale cannot encode the name
      */
     public static String canonical(String path) throws IOException {
         Charset names = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"), StandardCharsets.UTF_8);
         String chosen = choose(new File(path).getAbsolutePath(), names, DirectoryNames::hasFiles);
-        return new File(chosen).getCanonicalPath();
+        return withoutLinks(new File(chosen)).getPath();
+    }
+
+    /** A disk that answers with errors is reported when it is used, and must not stop the work that only names it. */
+    private static File withoutLinks(File file) throws IOException {
+        try {
+            return file.getCanonicalFile();
+        } catch (IOException e) {
+            File parent = file.getParentFile();
+            if (parent == null) {
+                throw e;
+            }
+            LOG.debug("cannot tell whether {} is a link", file, e);
+            return new File(withoutLinks(parent), file.getName());
+        }
     }
 
     /** Earlier releases, started without a locale, kept their files under the name with question marks. Such a directory stays in use. */

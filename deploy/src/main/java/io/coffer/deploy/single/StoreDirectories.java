@@ -82,6 +82,7 @@ final class StoreDirectories {
         for (String path : paths) {
             try {
                 StoreDirectory directory = StoreDirectory.at(path);
+                directory.requireReadable();
                 boolean half = directory.isHalfFounded();
                 if (half || !directory.isNew()) {
                     (half ? halfFounded : used).add(directory);
@@ -256,7 +257,12 @@ final class StoreDirectories {
 
     private Optional<String> refusal(String path) {
         try {
-            return at(List.of(first().path(), path)).first().path().equals(path)
+            StoreDirectories both = at(List.of(first().path(), path));
+            if (both.all.size() < 2) {
+                return Optional.of(
+                        "its metadata cannot be compared with those in use, because a disk answers with errors");
+            }
+            return both.first().path().equals(path)
                     ? Optional.of("its metadata are newer than those in use")
                     : Optional.empty();
         } catch (StartException e) {

@@ -6,7 +6,9 @@ import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.MountPoints;
+import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.io.StorageFile;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.dataserver.format.DiskIdentity;
 import io.coffer.deploy.backup.BackupSource;
@@ -15,6 +17,7 @@ import io.coffer.deploy.config.StartException;
 import io.coffer.metaserver.MetaServerIdentity;
 import java.io.File;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -120,6 +123,20 @@ public final class StoreDirectory {
     /** Whether a store was being founded in it when its process ended: what it holds was never served to anybody. */
     boolean isHalfFounded() throws StartException {
         return reading(() -> files.exists(FOUNDING));
+    }
+
+    /** Fails unless the disk delivers the files that identify the store, whatever they contain. A file system that has failed may still list them. */
+    void requireReadable() throws StartException {
+        reading(() -> {
+            for (String name : List.of(STORE, META + "/" + MetaServerIdentity.FILE)) {
+                if (files.exists(name)) {
+                    try (StorageFile file = files.open(name, OpenMode.READ)) {
+                        file.read(ByteBuffer.allocate(1), 0);
+                    }
+                }
+            }
+            return true;
+        });
     }
 
     /** Whether there are metadata, and what belongs to them. */

@@ -116,6 +116,23 @@ class StoreDirectoriesTest {
                 .hasMessageStartingWith(one + " does not answer");
     }
 
+    /** A directory in the place of a file can be listed but not read. */
+    @Test
+    void aDirectoryThatCannotBeReadIsLeftOutAndIsNeitherReplacedNorTakenForNew() throws Exception {
+        foundWithCopy();
+        Files.delete(temp.resolve("two/meta/identity"));
+        Files.createDirectory(temp.resolve("two/meta/identity"));
+
+        StoreDirectories running = look("two", "one");
+        assertThat(running.all()).containsExactly(running.first());
+        assertThat(running.first().path()).endsWith("one");
+
+        HungDirectory hung = new HungDirectory(temp.resolve("two").toString());
+        hung.inspect();
+        assertThat(running.takeBack(hung)).isEmpty();
+        assertThatThrownBy(() -> look("two", "new")).hasMessageStartingWith("can't read " + temp.resolve("two"));
+    }
+
     @Test
     void aDirectoryThatHungIsTakenBackUnlessItHasChangesOfItsOwn() throws Exception {
         foundWithCopy();

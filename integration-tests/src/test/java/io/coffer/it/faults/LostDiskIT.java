@@ -2,7 +2,9 @@ package io.coffer.it.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.suite.Suite;
+import io.coffer.it.CofferCommand;
 import io.coffer.it.LoopFileSystem;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
@@ -28,6 +30,7 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
+import tools.jackson.databind.JsonNode;
 
 /** One of three disks goes away under the store: clients notice nothing, and it takes part again after a start with it. */
 @OwnStore
@@ -85,6 +88,48 @@ class LostDiskIT {
                 third.mount();
                 startWithAll(directories);
             }
+        }
+    }
+
+    /** ext4 then still lists its files and opens none. XFS does not even look up a name that it has not seen since it was mounted. */
+    @ParameterizedTest
+    @EnumSource
+    void aStartGoesOnWithoutADiskThatAnswersWithErrors(LoopFileSystem.Kind kind) throws Exception {
+        LoopFileSystem.assumePossible(kind);
+        try (LoopFileSystem failing = LoopFileSystem.make(kind, directory, 1024)) {
+            Path first = failing.root().resolve("first");
+            List<Path> directories = List.of(first, directory.resolve("second"), directory.resolve("third"));
+            try (StoreProcess store = StoreProcess.start(directories);
+                    S3Client s3 = client(store.s3())) {
+                s3.createBucket(request -> request.bucket(BUCKET));
+                write(s3, 5);
+                assertThat(store.stop()).isZero();
+            }
+            if (kind == LoopFileSystem.Kind.XFS) {
+                failing.unmount();
+                failing.mount();
+            }
+            failing.cut();
+            assertThat(DirectoryNames.canonical(first.toString()))
+                    .as("the path that a dataserver's start and a backup ask for")
+                    .isEqualTo(first.toString());
+
+            try (StoreProcess store = StoreProcess.start(directories);
+                    S3Client s3 = client(store.s3())) {
+                assertThat(store.output()).contains("going on without " + first);
+                readAll(s3);
+                write(s3, 5);
+                Awaitility.await()
+                        .untilAsserted(() -> assertThat(
+                                        CofferCommand.admin(store.admin().toString(), "health")
+                                                .path("alarms"))
+                                .map(JsonNode::toString)
+                                .anySatisfy(alarm -> assertThat(alarm).contains("DISK_MISSING", first.toString())));
+                assertThat(store.stop()).isZero();
+            }
+            failing.unmount();
+            failing.mount();
+            startWithAll(directories);
         }
     }
 
