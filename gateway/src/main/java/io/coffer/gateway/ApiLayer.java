@@ -102,7 +102,8 @@ final class ApiLayer {
                 new SftpLogins(access.identities, access.federation, parts.clock()),
                 store.objects.replacements(),
                 ids,
-                access.audit);
+                access.audit,
+                parts.clock());
         serving = serving();
         DeliveryHost delivery = delivery();
         FrontEnd challenges = new AcmeChallenges(features.acme);

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** OpenSSH's sftp and scp, rclone, restic, lftp, curl, paramiko and sshfs. */
 @OwnStore
@@ -145,23 +146,29 @@ class SftpClientsIT {
                 trap 'fusermount3 -uz mount' EXIT
                 by_curl() { curl -sSk --noproxy '*' --key key --pubkey key.pub -u ann: -T $1 sftp://127.0.0.1:PORT/BUCKET/$1/curl; }
                 by_sshfs() { cp $1 mount/$1/sshfs; }
-                by_paramiko() { /usr/bin/python3 - $1 <<END
+                by_paramiko() { with_paramiko $1 paramiko; }
+                by_unconfirmed() { with_paramiko $1 unconfirmed; }
+                with_paramiko() { /usr/bin/python3 - $1 $2 <<END
                 import paramiko, sys
                 with paramiko.Transport(("127.0.0.1", PORT)) as line:
                     line.connect(username="ann", pkey=paramiko.Ed25519Key(filename="key"))
-                    with paramiko.SFTPClient.from_transport(line).open("/BUCKET/" + sys.argv[1] + "/paramiko", "wb") as file:
-                        file.write(open(sys.argv[1], "rb").read())
+                    sftp, target = paramiko.SFTPClient.from_transport(line), "/BUCKET/" + "/".join(sys.argv[1:])
+                    if sys.argv[2] == "unconfirmed":
+                        sftp.put(sys.argv[1], target, confirm=False)
+                    else:
+                        with sftp.open(target, "wb") as file:
+                            file.write(open(sys.argv[1], "rb").read())
                 END
                 }
                 for file in big fits; do
-                  for client in curl paramiko sshfs; do
+                  for client in curl paramiko unconfirmed sshfs; do
                     if by_$client $file; then echo "$client stores $file"; else echo "$client reports $file"; fi
                   done
                 done
                 cmp fits mount/fits/sshfs
                 """.formatted(bytes).replace("BUCKET", bucket).replace("PORT", Integer.toString(store.port)));
 
-        for (String client : List.of("curl", "paramiko", "sshfs")) {
+        for (String client : List.of("curl", "paramiko", "unconfirmed", "sshfs")) {
             assertThat(output).contains(client + " reports big", client + " stores fits");
             assertThat(stored("fits/" + client)).asString().isEqualTo("fits\n");
         }
@@ -170,6 +177,38 @@ class SftpClientsIT {
                         .listObjectsV2(list -> list.bucket(bucket).prefix("big/"))
                         .contents())
                 .allMatch(object -> object.key().equals("big/"));
+    }
+
+    /** Each file fits alone. The first close takes the room, after the last write of the other files. */
+    @Test
+    void paramikoRaisesAnErrorForEachFileThatIsLostAtItsClose() throws Exception {
+        store.admin("quota", "set", "--bucket", bucket, "--bytes", "1000");
+
+        String output = shell("""
+                /usr/bin/python3 - <<END
+                import paramiko
+                with paramiko.Transport(("127.0.0.1", PORT)) as line:
+                    line.connect(username="ann", pkey=paramiko.Ed25519Key(filename="key"))
+                    one, other = line.open_sftp_client(), line.open_sftp_client()
+                    files = []
+                    for sftp, name, size in (one, "first", 600), (one, "late", 600), (one, "beside", 1), (other, "elsewhere", 1):
+                        file = sftp.open("/BUCKET/" + name, "wb")
+                        file.write(bytes(size))
+                        files.append((name, file))
+                    for name, file in files:
+                        try:
+                            file.close()
+                            print("stores", name)
+                        except paramiko.SSHException:
+                            print("reports", name)
+                END
+                """.replace("BUCKET", bucket).replace("PORT", Integer.toString(store.port)));
+
+        assertThat(output).contains("stores first", "reports late", "reports beside", "stores elsewhere");
+        assertThat(store.root.s3().listObjectsV2(list -> list.bucket(bucket)).contents())
+                .map(S3Object::key)
+                .containsExactly("elsewhere", "first");
+        assertThat(store.process.output()).containsPattern(bucket + "/late failed: .*quota");
     }
 
     private void put(String key, int bytes) {

@@ -8,7 +8,7 @@ import software.amazon.awssdk.services.s3.model.CreateMultipartUploadResponse;
 
 /**
  * The size up to which the store accepts one file that is being written. Many clients ignore the answer to a close, so a refusal must come with the
- * open or a write. The store is asked again only when the file outgrows its last answer. Nothing is reserved, so the commit still decides. Used by one
+ * open or a write. The store is asked again when the file outgrows its last answer. Nothing is reserved, so the commit still decides. Used by one
  * thread at a time.
  */
 public final class UploadRoom {
@@ -24,6 +24,11 @@ public final class UploadRoom {
 
     public UploadRoom(Folders folders) {
         this.folders = folders;
+    }
+
+    /** Makes the next {@link #require} ask the store again. */
+    public void forget() {
+        limit = -1;
     }
 
     /** Whether the last answer of the store admits a file of this size. */

@@ -12,6 +12,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.time.InstantSource;
+import org.apache.sshd.common.SshConstants;
+import org.apache.sshd.common.channel.ChannelOutputStream;
 import org.apache.sshd.common.util.buffer.Buffer;
 import org.apache.sshd.common.util.buffer.ByteArrayBuffer;
 import org.apache.sshd.server.Environment;
@@ -25,19 +28,24 @@ import org.slf4j.LoggerFactory;
 final class SftpChannel implements Command {
     private static final Logger LOG = LoggerFactory.getLogger(SftpChannel.class);
 
+    /** The start of the version with which paramiko greets a server. */
+    private static final String PARAMIKO = "SSH-2.0-paramiko";
+
     private final Target.Login login;
     private final S3Bridge.Sender sender;
     private final RequestPlaces places;
     private final Turns memory;
+    private final InstantSource clock;
     private InputStream in = InputStream.nullInputStream();
     private OutputStream out = OutputStream.nullOutputStream();
     private ExitCallback exit = (_, _, _) -> {};
 
-    SftpChannel(Target.Login login, RequestPlaces places, Turns memory) {
+    SftpChannel(Target.Login login, RequestPlaces places, Turns memory, InstantSource clock) {
         this.login = login;
         this.sender = login.sender();
         this.places = places;
         this.memory = memory;
+        this.clock = clock;
     }
 
     @Override
@@ -65,7 +73,7 @@ final class SftpChannel implements Command {
         Thread.ofVirtual().name("sftp").start(() -> {
             int code = 1;
             try {
-                serve();
+                serve(channel);
             } catch (EOFException e) {
                 code = 0;
             } catch (IOException | RequestException e) {
@@ -76,11 +84,12 @@ final class SftpChannel implements Command {
         });
     }
 
-    private void serve() throws IOException, RequestException {
+    private void serve(ChannelSession channel) throws IOException, RequestException {
+        boolean isParamiko = channel.getSession().getClientVersion().startsWith(PARAMIKO);
         Identity identity = sender.proof().check();
         try (RequestPlaces.Place _ = places.take(identity, null);
                 SftpFiles files = new SftpFiles(
-                        login.bridge().client(sender), login, new Upload.Memory(memory, Party.of(identity)))) {
+                        login.bridge().client(sender), login, new Upload.Memory(memory, Party.of(identity)), clock)) {
             SftpProtocol protocol = new SftpProtocol(files);
             DataInputStream packets = new DataInputStream(in);
             while (true) {
@@ -91,6 +100,11 @@ final class SftpChannel implements Command {
                 byte[] packet = new byte[length];
                 packets.readFully(packet);
                 Buffer reply = protocol.answer(new ByteArrayBuffer(packet));
+                if (isParamiko && SftpProtocol.refusesClose(packet, reply)) {
+                    files.close();
+                    stopAnswering(channel);
+                    return;
+                }
                 out.write(ByteBuffer.allocate(Integer.BYTES)
                         .putInt(reply.available())
                         .array());
@@ -98,6 +112,17 @@ final class SftpChannel implements Command {
                 out.flush();
             }
         }
+    }
+
+    /**
+     * paramiko ignores a refused close, and its {@code put} also the last refused writes, but it raises an error if the answers end while it waits for
+     * one. It ignores a close that it cannot send too. So the channel stays open for requests, and the closes of its other files raise that error as well.
+     */
+    private void stopAnswering(ChannelSession channel) throws IOException {
+        // Unlike the stream of a session, this one sends an EOF when it is closed.
+        new ChannelOutputStream(channel, channel.getRemoteWindow(), LOG, SshConstants.SSH_MSG_CHANNEL_DATA, true)
+                .close();
+        in.transferTo(OutputStream.nullOutputStream());
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.files.FileException.Reason;
 import io.coffer.gateway.api.files.Folders;
 import io.coffer.gateway.store.object.Replacements.Kind;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -40,6 +41,7 @@ final class SftpFiles implements AutoCloseable {
     private final S3Client s3;
     private final Target.Login login;
     private final Upload.Memory memory;
+    private final InstantSource clock;
     private final Map<String, Handle> handles = new HashMap<>();
     private final Deque<Download> streaming = new ArrayDeque<>();
     private long lastHandle;
@@ -86,10 +88,11 @@ final class SftpFiles implements AutoCloseable {
         }
     }
 
-    SftpFiles(S3Client s3, Target.Login login, Upload.Memory memory) {
+    SftpFiles(S3Client s3, Target.Login login, Upload.Memory memory, InstantSource clock) {
         this.s3 = s3;
         this.login = login;
         this.memory = memory;
+        this.clock = clock;
     }
 
     FileEntry describe(SftpPath path) throws FileException {
@@ -176,7 +179,7 @@ final class SftpFiles implements AutoCloseable {
         if (existing != null) {
             requireFile(existing);
         }
-        return new Upload(s3, path, mode, target, memory);
+        return new Upload(s3, path, mode, target, memory, clock);
     }
 
     /** Empty at the end of the file. */
@@ -226,16 +229,11 @@ final class SftpFiles implements AutoCloseable {
     }
 
     private static void commit(Upload upload) throws FileException {
-        boolean reported = upload.hasFailed();
         try {
             upload.commit();
         } catch (FileException e) {
-            if (!reported) {
-                LOG.warn(
-                        "the SFTP upload of {} failed at its close, which some clients ignore: {}",
-                        upload.path(),
-                        e.getMessage());
-            }
+            // Several clients do not show the cause, or not even the failure.
+            LOG.warn("the SFTP upload of {} failed: {}", upload.path(), e.getMessage());
             throw e;
         }
     }
@@ -357,5 +355,6 @@ final class SftpFiles implements AutoCloseable {
     @Override
     public void close() {
         handles.values().forEach(Handle::discard);
+        handles.clear();
     }
 }

@@ -93,6 +93,11 @@ record SftpProtocol(SftpFiles files) {
         }
     }
 
+    /** Whether a reply refuses a request to close a file. */
+    static boolean refusesClose(byte[] request, Buffer reply) {
+        return request[0] == CLOSE && ByteBuffer.wrap(reply.array()).getInt(1 + Integer.BYTES) != OK;
+    }
+
     private Buffer answer(int type, int id, Buffer in) throws FileException {
         switch (type) {
             case INIT -> {

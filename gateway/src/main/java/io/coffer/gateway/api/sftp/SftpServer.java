@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.KeyPair;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -47,7 +48,12 @@ public final class SftpServer implements AutoCloseable, Measured {
 
     /** The dependencies of the server. */
     public record Parts(
-            S3Bridge bridge, SftpLogins logins, Replacements replacements, RequestIds ids, AuditLog audit) {}
+            S3Bridge bridge,
+            SftpLogins logins,
+            Replacements replacements,
+            RequestIds ids,
+            AuditLog audit,
+            InstantSource clock) {}
 
     /** Opens the port. */
     public SftpServer(InetSocketAddress address, List<KeyPair> hostKeys, Parts parts) throws IOException {
@@ -80,7 +86,7 @@ public final class SftpServer implements AutoCloseable, Measured {
                         connections.senderOf(channel.getSession()),
                         parts.replacements(),
                         channel.getSession().getUsername());
-                return new SftpChannel(login, connections.places(), memory);
+                return new SftpChannel(login, connections.places(), memory, parts.clock());
             }
         }));
         restrict(ssh);

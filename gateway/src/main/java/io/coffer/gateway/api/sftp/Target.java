@@ -2,6 +2,7 @@ package io.coffer.gateway.api.sftp;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.api.bridge.S3Bridge;
 import io.coffer.gateway.api.bridge.Variation;
@@ -96,23 +97,42 @@ final class Target {
         return file != null && begun.stream().anyMatch(one -> one.is(kind, file.version(), login.name()));
     }
 
-    /** Records a replacement, unless the file has no bytes that could be mixed with the new ones. */
-    void begin(Kind kind) throws FileException {
-        if (found != null && found.version().size() > 0 && !is(kind) && !is(Kind.TRUNCATED)) {
+    /**
+     * Records a replacement, unless the file has no bytes that could be mixed with the new ones.
+     *
+     * @param check runs if the record, which counts as an object, may have taken the room of the new version. Its failure removes the record
+     */
+    void begin(Kind kind, Upload.Step check) throws FileException {
+        if (found == null || found.version().size() == 0 || is(kind) || is(Kind.TRUNCATED)) {
+            return;
+        }
+        Bucket bucket = found.bucket();
+        List<Replacements.Begun> added;
+        try {
+            added = login.replacements().begin(bucket, found.version(), kind, login.name(), found.account());
+        } catch (RequestException e) {
+            throw failed(e);
+        }
+        if (bucket.versioning() != Versioning.UNVERSIONED && !bucket.quotas().isEmpty()) {
             try {
-                begun.addAll(login.replacements()
-                        .begin(found.bucket(), found.version(), kind, login.name(), found.account()));
-            } catch (RequestException e) {
-                throw failed(e);
+                check.run();
+            } catch (FileException e) {
+                end(added);
+                throw e;
             }
         }
+        begun.addAll(added);
     }
 
     /** Removes the records after the file was replaced, renamed or deleted. They name its old version, so one that stays has no effect. */
     void end() {
+        end(begun);
+    }
+
+    private void end(List<Replacements.Begun> records) {
         if (found != null) {
             try {
-                for (Replacements.Begun one : begun) {
+                for (Replacements.Begun one : records) {
                     login.replacements().end(found.bucket(), found.version().key(), one);
                 }
             } catch (RequestException e) {

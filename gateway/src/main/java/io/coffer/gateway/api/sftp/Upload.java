@@ -19,6 +19,7 @@ import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -55,10 +56,14 @@ final class Upload implements SftpFiles.Handle {
     /** About the heap that a piece takes besides its bytes. */
     private static final int PIECE_OVERHEAD = 96;
 
+    /** The time for which a check is trusted. Other writers may take the room, replace the file or fill the disks during a slow upload. */
+    private static final Duration CHECK_LIFETIME = Duration.ofSeconds(5);
+
     private final S3Client s3;
     private final SftpPath path;
     private final Mode mode;
     private final Memory memory;
+    private final InstantSource clock;
     private final Target target;
     private final UploadRoom room;
     private final UploadRoom.Condition condition;
@@ -69,6 +74,7 @@ final class Upload implements SftpFiles.Handle {
     private @Nullable String uploadId;
     private @Nullable FileException failure;
     private boolean changed;
+    private Instant checked = Instant.EPOCH;
 
     /** Whether the client has yet to show that it begins within the bytes that are kept. */
     private boolean mayResume;
@@ -131,12 +137,13 @@ final class Upload implements SftpFiles.Handle {
     }
 
     /** @param target is missing if the file is new, or if its writer may not see it */
-    Upload(S3Client s3, SftpPath path, Mode mode, Target target, Memory memory) {
+    Upload(S3Client s3, SftpPath path, Mode mode, Target target, Memory memory, InstantSource clock) {
         FileEntry existing = target.stored();
         this.s3 = s3;
         this.path = path;
         this.mode = mode;
         this.memory = memory;
+        this.clock = clock;
         this.target = target;
         this.room = new UploadRoom(new Folders(s3, path.bucket()));
         this.base = existing == null || mode.truncate() ? null : new Download(s3, path, existing);
@@ -155,16 +162,12 @@ final class Upload implements SftpFiles.Handle {
     void open() throws FileException {
         requireRoom(0);
         if (mode.truncate()) {
-            target.begin(Kind.TRUNCATED);
+            beginReplacement(Kind.TRUNCATED);
         }
     }
 
     SftpPath path() {
         return path;
-    }
-
-    boolean hasFailed() {
-        return failure != null;
     }
 
     void write(long requested, byte[] bytes) throws FileException {
@@ -183,7 +186,7 @@ final class Upload implements SftpFiles.Handle {
             size = Math.max(size, offset + bytes.length);
             requireRoom(size);
             if (offset == 0 && baseSize > 0) {
-                target.begin(Kind.OVERWRITTEN);
+                beginReplacement(Kind.OVERWRITTEN);
             }
             early.put(offset, bytes);
             changed = true;
@@ -213,7 +216,19 @@ final class Upload implements SftpFiles.Handle {
         if (wanted > MAX_BYTES) {
             throw new FileException(Reason.TOO_LARGE, "The file is too large for SFTP.");
         }
+        Instant now = clock.instant();
+        if (Duration.between(checked, now).abs().compareTo(CHECK_LIFETIME) >= 0) {
+            room.forget();
+            checked = now;
+        }
         room.require(path.key(), condition, wanted, wanted >= PART_BYTES, position - partBytes);
+    }
+
+    private void beginReplacement(Kind kind) throws FileException {
+        target.begin(kind, () -> {
+            room.forget();
+            requireRoom(size);
+        });
     }
 
     /** Some clients announce the final size first, and others cut off the rest of the old file last. */
@@ -221,7 +236,7 @@ final class Upload implements SftpFiles.Handle {
         step(() -> {
             resize(wanted);
             if (wanted == 0) {
-                target.begin(Kind.TRUNCATED);
+                beginReplacement(Kind.TRUNCATED);
                 mayResume = false;
             }
         });
@@ -369,7 +384,7 @@ final class Upload implements SftpFiles.Handle {
         return Base64.getEncoder().encodeToString(sum.digest());
     }
 
-    private interface Step {
+    interface Step {
         void run() throws FileException;
     }
 

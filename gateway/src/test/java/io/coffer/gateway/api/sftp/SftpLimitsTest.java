@@ -208,8 +208,11 @@ class SftpLimitsTest {
                 AuditEvent.Api.SFTP, new ClientInfo(server.address(), null), () -> Identity.ANONYMOUS);
         Target.Login login = new Target.Login(
                 store.gateway.bridge(), nobody, store.gateway.sftp().replacements(), "");
-        try (SftpFiles files =
-                new SftpFiles(endless, login, new Upload.Memory(Upload.memory(), Party.of(s3.account)))) {
+        try (SftpFiles files = new SftpFiles(
+                endless,
+                login,
+                new Upload.Memory(Upload.memory(), Party.of(s3.account)),
+                store.gateway.sftp().clock())) {
             for (int i = 0; i < SftpFiles.MAX_HANDLES; i++) {
                 files.openFolder(new SftpPath("box", ""));
             }

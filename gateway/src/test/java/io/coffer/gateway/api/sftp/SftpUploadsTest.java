@@ -71,7 +71,8 @@ class SftpUploadsTest {
         return new SftpFiles(
                 gateway.bridge().client(sender),
                 new Target.Login(gateway.bridge(), sender, gateway.sftp().replacements(), name),
-                new Upload.Memory(Upload.memory(), Party.of(s3.account)));
+                new Upload.Memory(Upload.memory(), Party.of(s3.account)),
+                gateway.sftp().clock());
     }
 
     private SftpFiles ann() {
@@ -278,6 +279,34 @@ class SftpUploadsTest {
 
         put(ann(), FILE, REPLACE, 0, "0123456789");
         assertThat(stored()).isEqualTo("0123456789");
+    }
+
+    @Test
+    void aSlowUploadLearnsAtAWriteThatAnotherWriterHasTakenItsRoomOrItsFile() throws Exception {
+        limit(10, ANY);
+        SftpFiles files = ann();
+        String created = begin(files, NEW, REPLACE, 0, "0123");
+        String appended = begin(files, FILE, APPEND, 3, "er");
+        s3.ok("PUT", "/box/file", "01234567");
+        store.pass(Duration.ofSeconds(5));
+
+        refused(Reason.QUOTA, "bytes", () -> files.write(created, 4, new byte[1]));
+        refused(Reason.CHANGED, "", () -> files.write(appended, 5, new byte[1]));
+    }
+
+    @Test
+    void aReplacementWhoseRecordTakesTheLastObjectOfAQuotaIsRefusedBeforeItsClose() throws Exception {
+        limit(ANY, 2);
+        s3.ok("PUT", "/box?versioning", "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>");
+        store.gateway = store.newGateway();
+
+        refused(Reason.QUOTA, "objects", () -> ann().openForWriting(FILE, REPLACE));
+        refused(Reason.QUOTA, "objects", () -> begin(ann(), FILE, IN_PLACE, 0, "NEW"));
+        assertThat(uploads()).doesNotContain("<Upload>");
+
+        limit(ANY, 3);
+        put(ann(), FILE, REPLACE, 0, "NEW");
+        assertThat(stored()).isEqualTo("NEW");
     }
 
     /** This store has no volumes, so it takes only the objects that fit into the metadata. */
