@@ -48,6 +48,7 @@ public enum JobKind {
     JOB_REPORTS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the status of the jobs of a process."),
     KEY_USAGE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the last use of access keys."),
     LIFECYCLE(Ownership.LEADER, Pause.ALLOWED, "entries", "Applies the lifecycle rules of buckets."),
+    LOCK_SEARCH(Ownership.SHARE, Pause.REFUSED, "", "Searches remote tiers for locked versions that they do not lock."),
     MEMBER_REPLACEMENT(Ownership.LEADER, Pause.REFUSED, "", "Assigns new disks to volumes for repair and drains."),
     METADATA_COPIES(
             Ownership.EVERY_PROCESS,

@@ -368,7 +368,7 @@ final class Checks {
         return lostInTiers;
     }
 
-    /** Waits until moves, conversions, drains, rewraps and repair have ended. */
+    /** Waits until moves, conversions, drains, rewraps and repair have ended, and no new lock is overdue. */
     void backgroundWork() {
         Waits.untilNone(
                 Promise.JOBS.words,
@@ -376,6 +376,11 @@ final class Checks {
                                 Stream.of(store.get("tier-backlog"))
                                         .filter(backlog ->
                                                 backlog.path("queuedKeys").asLong() > 0),
+                                store.get("health")
+                                        .path("alarms")
+                                        .valueStream()
+                                        .filter(alarm ->
+                                                alarm.path("subject").asString().equals("new locks")),
                                 unfinished("protection/conversions", "DONE")
                                         .filter(conversion -> !isHeldByLocks(conversion)),
                                 unfinished("kms/rewraps", "done"),

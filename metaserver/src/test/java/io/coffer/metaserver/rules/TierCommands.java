@@ -27,7 +27,9 @@ final class TierCommands {
         return List.of(
                 new TierCommand.SetClasses(TestGroup.PARTITION, List.of(new ClassChange(key, id, 0, cold, "COLD"))),
                 new TierCommand.QueueMoves(TestGroup.BUCKET, List.of(key)),
-                new TierCommand.FinishMoves(List.of(new Revisit(TestGroup.BUCKET, key, 1))),
+                new TierCommand.QueueMoves(TestGroup.BUCKET, List.of(key), true),
+                new TierCommand.FinishMoves(List.of(new Revisit(TestGroup.BUCKET, key, 1)), false),
+                new TierCommand.FinishMoves(List.of(new Revisit(TestGroup.BUCKET, key, 1)), true),
                 new TierCommand.BeginRestore(TestGroup.PARTITION, restore),
                 new TierCommand.FinishRestore(TestGroup.PARTITION, restore),
                 new TierCommand.BeginRestore(TestGroup.PARTITION, restore, true),

@@ -1,6 +1,7 @@
 package io.coffer.common.metadata.rewrite;
 
 import io.coffer.common.codec.Messages;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.VersionLock;
@@ -42,6 +43,11 @@ public record FoundRun(
     public boolean isInTier() {
         return stored instanceof DataRun.ExtentRun(ExtentSlice slice)
                 && slice.volume().isTier();
+    }
+
+    public boolean isIn(VolumeId volume) {
+        return stored instanceof DataRun.ExtentRun(ExtentSlice slice)
+                && slice.volume().equals(volume);
     }
 
     RewriteMessages.FoundRun toMessage() {

@@ -42,8 +42,16 @@ public sealed interface TierCommand<R extends Reply> extends BucketGroupCommand<
         }
     }
 
-    /** Queues keys whose bytes may not be where their classes want them. */
-    record QueueMoves(BucketId bucket, List<String> keys) implements TierCommand<Reply.Done> {
+    /**
+     * Queues keys whose bytes may not be where their classes want them.
+     *
+     * @param forLocks whether they join the queue of {@link TierQuery.ListNewLocks} instead
+     */
+    record QueueMoves(BucketId bucket, List<String> keys, boolean forLocks) implements TierCommand<Reply.Done> {
+
+        public QueueMoves(BucketId bucket, List<String> keys) {
+            this(bucket, keys, false);
+        }
 
         public QueueMoves {
             keys = List.copyOf(keys);
@@ -51,16 +59,23 @@ public sealed interface TierCommand<R extends Reply> extends BucketGroupCommand<
 
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getQueueMovesBuilder().setBucket(bucket.value()).addAllKeys(keys);
+            envelope.getQueueMovesBuilder()
+                    .setBucket(bucket.value())
+                    .addAllKeys(keys)
+                    .setForLocks(forLocks);
         }
 
         public static QueueMoves fromMessage(TierMessages.QueueMoves m) {
-            return new QueueMoves(new BucketId(m.getBucket()), m.getKeysList());
+            return new QueueMoves(new BucketId(m.getBucket()), m.getKeysList(), m.getForLocks());
         }
     }
 
-    /** Takes keys off the queue, except those that were queued again since they were listed. */
-    record FinishMoves(List<Revisit> moves) implements TierCommand<Reply.Done> {
+    /**
+     * Takes keys off the queue, except those that were queued again since they were listed.
+     *
+     * @param forLocks whether they come from {@link TierQuery.ListNewLocks}
+     */
+    record FinishMoves(List<Revisit> moves, boolean forLocks) implements TierCommand<Reply.Done> {
 
         public FinishMoves {
             moves = List.copyOf(moves);
@@ -68,11 +83,13 @@ public sealed interface TierCommand<R extends Reply> extends BucketGroupCommand<
 
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getFinishMovesBuilder().addAllMoves(Messages.map(moves, Revisit::toMessage));
+            envelope.getFinishMovesBuilder()
+                    .addAllMoves(Messages.map(moves, Revisit::toMessage))
+                    .setForLocks(forLocks);
         }
 
         public static FinishMoves fromMessage(TierMessages.FinishMoves m) {
-            return new FinishMoves(Messages.map(m.getMovesList(), Revisit::fromMessage));
+            return new FinishMoves(Messages.map(m.getMovesList(), Revisit::fromMessage), m.getForLocks());
         }
     }
 

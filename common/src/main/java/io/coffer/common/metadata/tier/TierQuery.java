@@ -27,6 +27,18 @@ public sealed interface TierQuery<R extends Reply> extends BucketGroupQuery<R> {
         }
     }
 
+    /**
+     * A page of the keys whose new locks may not protect their bytes yet, because those may lie in a remote tier. The oldest lock comes first, and
+     * its sequence is its time in microseconds. It needs cluster version 7.
+     */
+    record ListNewLocks(ListRevisits page) implements TierQuery<RevisitsReply> {
+
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            envelope.setListNewLocks(page.toMessage());
+        }
+    }
+
     /** A page of the restores whose bytes have yet to be fetched or prolonged. */
     record ListRestores(@Nullable VersionRestore after, int limit) implements TierQuery<RestoresReply> {
 

@@ -368,6 +368,7 @@ public final class MetadataCodec {
             case LIST_MOVES -> new TierQuery.ListMoves(ListRevisits.fromMessage(m.getListMoves()));
             case LIST_RESTORES -> TierQuery.ListRestores.fromMessage(m.getListRestores());
             case GET_RESTORE -> TierQuery.GetRestore.fromMessage(m.getGetRestore());
+            case LIST_NEW_LOCKS -> new TierQuery.ListNewLocks(ListRevisits.fromMessage(m.getListNewLocks()));
             case LIST_TIER_EXTENTS -> TierQuery.ListTierExtents.fromMessage(m.getListTierExtents());
             case GET_COPY -> TierQuery.GetCopy.fromMessage(m.getGetCopy());
             case GET_TIER_USAGE ->

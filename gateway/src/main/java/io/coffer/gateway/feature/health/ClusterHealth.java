@@ -32,6 +32,7 @@ import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.placement.UsableSpace;
 import io.coffer.gateway.store.tier.TierLocks;
 import io.coffer.gateway.store.tier.Tiers;
+import io.coffer.gateway.store.tier.WaitingLock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -59,7 +60,12 @@ public final class ClusterHealth implements Measured {
 
     private volatile @Nullable GroupAnswers groupAnswers;
 
-    private record GroupAnswers(Set<GroupId> silent, StandInBacklog standIns, long eventsSetAside, long millis) {}
+    private record GroupAnswers(
+            Set<GroupId> silent,
+            StandInBacklog standIns,
+            long eventsSetAside,
+            @Nullable WaitingLock overdueLock,
+            long millis) {}
 
     /**
      * The sources of a survey.
@@ -158,20 +164,24 @@ public final class ClusterHealth implements Measured {
                 || Math.abs(now - answers.millis())
                         >= GroupRotation.restAfter(map.groups().size()).toMillis()) {
             Set<GroupId> silent = metadata.silent(map.groups().keySet());
+            List<GroupId> answering = map.bucketGroups().stream()
+                    .filter(group -> !silent.contains(group))
+                    .toList();
             answers = new GroupAnswers(
-                    silent, RepairSurvey.standIns(metadata, map, silent), eventsSetAside(map, silent), now);
+                    silent,
+                    RepairSurvey.standIns(metadata, map, silent),
+                    eventsSetAside(answering),
+                    WaitingLock.overdue(metadata, answering),
+                    now);
             groupAnswers = answers;
         }
         return answers;
     }
 
-    private long eventsSetAside(ClusterMap map, Set<GroupId> silent) throws RefusedException, RequestException {
+    private long eventsSetAside(List<GroupId> groups) throws RefusedException, RequestException {
         if (!metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
             return 0;
         }
-        List<GroupId> groups = map.bucketGroups().stream()
-                .filter(group -> !silent.contains(group))
-                .toList();
         // The answer about any bucket has the totals of its group.
         return metadata.survey().ask(groups, _ -> new ChangeQuery.GetChangeLog(new BucketId(1))).values().stream()
                 .mapToLong(reply -> reply.totals().setAside())
@@ -198,6 +208,7 @@ public final class ClusterHealth implements Measured {
                 backups(),
                 orphans.read().value(),
                 TierLocks.stored(metadata).read().value().values(),
+                groups.overdueLock(),
                 groups.eventsSetAside(),
                 dataservers.withChecks(jobs.reports(map), map, now),
                 parts.certificates().all(map),

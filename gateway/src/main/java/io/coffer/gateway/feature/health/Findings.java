@@ -16,11 +16,13 @@ import io.coffer.gateway.store.metadata.OutgrownBucket;
 import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.tier.TierLocks;
 import io.coffer.gateway.store.tier.TierState;
+import io.coffer.gateway.store.tier.WaitingLock;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of the cluster at one time. Alarms are a function of it alone.
@@ -28,6 +30,7 @@ import java.util.stream.Stream;
  * @param silentGroups the metadata groups that do not answer
  * @param groupSize the members that a metadata group should have if there are enough metaservers
  * @param copied whether every directory of a single-node deployment has a copy of the metadata; true in a cluster
+ * @param overdueLock the oldest of the new locks that have waited too long; null if none has
  * @param tierLosses by the names of storage classes
  */
 public record Findings(
@@ -44,6 +47,7 @@ public record Findings(
         BackupHealth backups,
         HeldOrphans orphans,
         Collection<TierLocks> tierLocks,
+        @Nullable WaitingLock overdueLock,
         long eventsSetAside,
         Map<Node, JobReport> jobs,
         List<KnownCertificate> certificates,

@@ -15,6 +15,7 @@ import io.coffer.gateway.store.metadata.OutgrownBucket;
 import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.tier.TierLocks;
 import io.coffer.gateway.store.tier.TierState;
+import io.coffer.gateway.store.tier.WaitingLock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,7 @@ final class UpkeepAlarms {
         rules.backups();
         rules.orphans();
         found.tierLocks().stream().filter(TierLocks::exposes).forEach(rules::exposedLocks);
+        rules.overdueLock();
         found.tierLosses().forEach(rules::tier);
         rules.events();
         found.quotasAtSoftLevel().forEach(rules::quota);
@@ -79,6 +81,20 @@ final class UpkeepAlarms {
                                         Wording.count(locks.versions(), "locked version"),
                                         String.join(", ", locks.examples())),
                         "Recall the class, or give its bucket Object Lock, name it in the setting locks.tiers and take the tier over."));
+    }
+
+    private void overdueLock() {
+        WaitingLock lock = found.overdueLock();
+        if (lock != null) {
+            alarms.add(
+                    AlarmKind.LOCKED_VERSIONS_EXPOSED.of(
+                            "new locks",
+                            "The bytes of newly locked versions may lie unprotected in a tier. The oldest of these locks, on %s, has waited for %s."
+                                    .formatted(
+                                            lock.name(),
+                                            Wording.count(lock.waited().toMinutes(), "minute")),
+                            "Check the last error of the job tier-locks, the remotes of the tiers, and the free space of the cluster."));
+        }
     }
 
     private void tier(String name, TierState.Losses losses) {

@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.rewrite;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
@@ -18,21 +19,21 @@ import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.rewrite.FoundRuns;
 import io.coffer.common.metadata.rewrite.ListRevisits;
 import io.coffer.common.metadata.rewrite.Revisit;
+import io.coffer.common.metadata.rewrite.RevisitsReply;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.metadata.tier.TierCommand;
 import io.coffer.common.metadata.tier.TierQuery;
 import io.coffer.common.time.Ticker;
-import io.coffer.gateway.core.cache.Caches;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.StorageClasses;
 import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,8 +46,8 @@ import org.jspecify.annotations.Nullable;
  * Moves the bytes of this gateway's share of the queued keys to the places of their storage classes. A key leaves the queue only when all its
  * runs were found in place or moved, so any gateway can continue. Used by one thread.
  *
- * <p>A second mover sees only the locked runs that lie in remote tiers, and leaves the queue as it is. A pause of the first one, or
- * its backlog of unlocked versions, therefore leaves no lock without effect.
+ * <p>A second mover has the queue of new locks, and sees only the locked runs that lie in remote tiers. A pause of the first one, or its
+ * backlog, therefore leaves no lock without effect.
  */
 public final class ClassMover implements Step {
 
@@ -55,23 +56,18 @@ public final class ClassMover implements Step {
 
     private static final int REST_AFTER_FAILURE = 4;
 
-    private static final Duration BETWEEN_ROUNDS_FOR_LOCKS = Duration.ofSeconds(10);
-
-    /** A key that stays queued is examined for locks again after this time. A change of a lock queues it anew. */
-    private static final Duration SECURED_FOR = Duration.ofHours(1);
-
-    private static final int REMEMBERED_KEYS = 50_000;
-
     private final Rewrites rewrites;
     private final MetadataService metadata;
     private final GroupRounds rounds;
     private final boolean isForLocks;
 
-    /** The times at which the mover for locks has finished with queued keys. */
-    private final Map<Revisit, Long> secured = Caches.ofEntries(REMEMBERED_KEYS);
-
-    /** A key, and the position of the walk through its runs. */
-    private record Walk(Revisit move, ByteBuffer position) {}
+    /**
+     * The position of the walk through the runs of a key.
+     *
+     * @param key without a sequence
+     * @param entries those that leave the queue when the walk ends
+     */
+    private record Walk(Revisit key, List<Revisit> entries, ByteBuffer position) {}
 
     ClassMover(Rewrites rewrites, GatewayShare.Source share, boolean isForLocks) {
         this.rewrites = rewrites;
@@ -82,7 +78,7 @@ public final class ClassMover implements Step {
 
     Job job() {
         if (isForLocks) {
-            return rounds.job(JobKind.TIER_LOCKS, BETWEEN_ROUNDS_FOR_LOCKS).resting(1);
+            return rounds.job(JobKind.TIER_LOCKS).resting(1);
         }
         Pace pace = new Pace(metadata::routedCalls, Ticker.SYSTEM);
         // Most of a step is spent waiting for the remote, so it rests less than a conversion does.
@@ -97,14 +93,19 @@ public final class ClassMover implements Step {
 
     private void list(GroupId group, @Nullable Revisit after, LongPredicate isMine)
             throws RefusedException, RequestException {
-        List<Revisit> page = rounds.rotation.found(
-                group,
-                metadata.query(group, new TierQuery.ListMoves(new ListRevisits(after, TierCommand.MAX_KEYS)))
-                        .revisits());
-        Deque<Walk> walks = page.stream()
-                .filter(move -> isMine.test(move.key().hashCode()) && !isSecured(move))
-                .map(move -> new Walk(move, ByteBuffer.allocate(0)))
-                .collect(Collectors.toCollection(ArrayDeque::new));
+        if (isForLocks && !metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+            return;
+        }
+        ListRevisits next = new ListRevisits(after, TierCommand.MAX_KEYS);
+        TierQuery<RevisitsReply> query = isForLocks ? new TierQuery.ListNewLocks(next) : new TierQuery.ListMoves(next);
+        List<Revisit> page =
+                rounds.rotation.found(group, metadata.query(group, query).revisits());
+        Deque<Walk> walks = new ArrayDeque<>();
+        page.stream()
+                .filter(move -> isMine.test(move.key().hashCode()))
+                .collect(Collectors.groupingBy(
+                        move -> new Revisit(move.bucket(), move.key(), 0), LinkedHashMap::new, Collectors.toList()))
+                .forEach((key, entries) -> walks.add(new Walk(key, entries, ByteBuffer.allocate(0))));
         work(group, walks, () -> {
             if (page.size() == TierCommand.MAX_KEYS) {
                 list(group, page.getLast(), isMine);
@@ -112,20 +113,15 @@ public final class ClassMover implements Step {
         });
     }
 
-    private boolean isSecured(Revisit move) {
-        Long millis = secured.get(move);
-        return millis != null && Math.abs(rewrites.clock.millis() - millis) < SECURED_FOR.toMillis();
-    }
-
     /** Advances the first keys, and leaves the rest to later steps. */
     private void work(GroupId group, Deque<Walk> walks, Job.Pass afterwards) {
         if (!walks.isEmpty()) {
-            BucketId bucket = walks.getFirst().move().bucket();
+            BucketId bucket = walks.getFirst().key().bucket();
             List<Revisit> taken = new ArrayList<>();
             try {
                 advance(group, bucket, walks, taken);
             } catch (RefusedException | RequestException e) {
-                walks.removeIf(walk -> walk.move().bucket().equals(bucket));
+                walks.removeIf(walk -> walk.key().bucket().equals(bucket));
                 rounds.fail(e);
             } finally {
                 taken.forEach(rewrites.moving::remove);
@@ -138,14 +134,12 @@ public final class ClassMover implements Step {
     private void advance(GroupId group, BucketId id, Deque<Walk> walks, List<Revisit> taken)
             throws RefusedException, RequestException {
         Bucket bucket = rewrites.buckets.find(id).orElse(null);
-        if (bucket == null
-                || bucket.state() != Bucket.State.ACTIVE
-                || (isForLocks && !bucket.settings().partition().lock().enabled())) {
+        if (bucket == null || bucket.state() != Bucket.State.ACTIVE) {
             List<Revisit> moves = walks.stream()
-                    .map(Walk::move)
-                    .filter(move -> move.bucket().equals(id))
+                    .filter(walk -> walk.key().bucket().equals(id))
+                    .flatMap(walk -> walk.entries().stream())
                     .toList();
-            walks.removeIf(walk -> walk.move().bucket().equals(id));
+            walks.removeIf(walk -> walk.key().bucket().equals(id));
             // A deletion that has not ended may be cancelled.
             finish(group, bucket == null ? moves : List.of());
             return;
@@ -153,26 +147,24 @@ public final class ClassMover implements Step {
         rewrites.buckets.settle(bucket);
         // After a split the key may belong to another group, whose copy of the queue may lack it.
         Partition partition =
-                MetadataService.partitionOf(bucket, walks.getFirst().move().key());
+                MetadataService.partitionOf(bucket, walks.getFirst().key().key());
         List<Walk> advanced = new ArrayList<>();
         List<FoundRun> runs = new ArrayList<>();
         long bytes = 0;
         while (!walks.isEmpty()
                 && bytes < BYTES_PER_STEP
-                && isIn(bucket, partition, walks.getFirst().move())) {
+                && isIn(bucket, partition, walks.getFirst().key())) {
             Walk walk = walks.removeFirst();
-            // A lock that is extended during an upload queues the key with another sequence, and must wait for that
-            // upload.
-            Revisit key = new Revisit(id, walk.move().key(), 0);
-            if (!rewrites.moving.add(key)) {
+            // A lock that is extended during an upload must wait for that upload.
+            if (!rewrites.moving.add(walk.key())) {
                 continue;
             }
-            taken.add(key);
+            taken.add(walk.key());
             FoundRuns found = metadata.query(
                     partition.group(),
                     new FindRuns(
                             MetadataService.ref(bucket, partition),
-                            walk.move().key(),
+                            walk.key().key(),
                             walk.position(),
                             Long.MAX_VALUE,
                             false,
@@ -182,21 +174,34 @@ public final class ClassMover implements Step {
                     .toList();
             runs.addAll(due);
             bytes += due.stream().mapToLong(run -> run.stored().length()).sum();
-            advanced.add(new Walk(walk.move(), found.next()));
+            advanced.add(new Walk(walk.key(), walk.entries(), found.next()));
         }
-        Set<String> failed = place(bucket, partition, runs);
+        Map<Optional<StorageClass>, List<FoundRun>> byClass = rewrites.byClass(bucket, runs);
+        Set<String> failed = place(bucket, partition, byClass);
+        Set<String> leaving = isForLocks ? keysThatLeave(byClass) : Set.of();
         List<Revisit> done = new ArrayList<>();
         for (Walk walk : advanced.reversed()) {
-            if (failed.contains(walk.move().key())) {
+            if (failed.contains(walk.key().key())) {
                 continue;
             }
+            List<Revisit> entries = leaving.contains(walk.key().key()) ? List.of() : walk.entries();
             if (walk.position().hasRemaining()) {
-                walks.addFirst(walk);
+                walks.addFirst(new Walk(walk.key(), entries, walk.position()));
             } else {
-                done.add(walk.move());
+                done.addAll(entries);
             }
         }
         finish(group, done);
+    }
+
+    /** The keys whose runs must leave their tiers. A move may miss its version, so their locks stay queued until a walk finds no such run. */
+    private static Set<String> keysThatLeave(Map<Optional<StorageClass>, List<FoundRun>> byClass) {
+        Set<String> keys = new HashSet<>();
+        byClass.forEach((wanted, runs) -> runs.stream()
+                .filter(run -> wanted.filter(tier -> run.isIn(tier.id()) && !Rewrites.isRefused(run, tier))
+                        .isEmpty())
+                .forEach(run -> keys.add(run.key())));
+        return keys;
     }
 
     private static boolean isIn(Bucket bucket, Partition partition, Revisit move) {
@@ -205,11 +210,10 @@ public final class ClassMover implements Step {
     }
 
     /** Returns the keys that stay queued. */
-    private Set<String> place(Bucket bucket, Partition partition, List<FoundRun> found)
+    private Set<String> place(Bucket bucket, Partition partition, Map<Optional<StorageClass>, List<FoundRun>> byClass)
             throws RefusedException, RequestException {
         Set<String> failed = new HashSet<>();
-        for (Map.Entry<Optional<StorageClass>, List<FoundRun>> runs :
-                rewrites.byClass(bucket, found).entrySet()) {
+        for (Map.Entry<Optional<StorageClass>, List<FoundRun>> runs : byClass.entrySet()) {
             String problem;
             try {
                 RunRewriter.Result result = rewrites.place(bucket, partition, runs.getKey(), runs.getValue());
@@ -249,10 +253,8 @@ public final class ClassMover implements Step {
     }
 
     private void finish(GroupId group, List<Revisit> moves) throws RefusedException, RequestException {
-        if (isForLocks) {
-            moves.forEach(move -> secured.put(move, rewrites.clock.millis()));
-        } else if (!moves.isEmpty()) {
-            metadata.submit(group, new TierCommand.FinishMoves(moves));
+        if (!moves.isEmpty()) {
+            metadata.submit(group, new TierCommand.FinishMoves(moves, isForLocks));
         }
     }
 }

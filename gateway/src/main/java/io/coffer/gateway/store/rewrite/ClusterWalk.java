@@ -30,6 +30,7 @@ final class ClusterWalk {
     private static final int BUCKETS_PER_PAGE = 100;
 
     private final Rewrites rewrites;
+    private final Predicate<Bucket> isVisited;
     private final Supplier<Visit> visits;
     private final Deque<BucketId> buckets = new ArrayDeque<>();
 
@@ -54,27 +55,33 @@ final class ClusterWalk {
     }
 
     ClusterWalk(Rewrites rewrites, Supplier<Visit> visits) {
+        this(rewrites, ClusterWalk::isActive, visits);
+    }
+
+    private ClusterWalk(Rewrites rewrites, Predicate<Bucket> isVisited, Supplier<Visit> visits) {
         this.rewrites = rewrites;
+        this.isVisited = isVisited;
         this.visits = visits;
         this.visit = visits.get();
     }
 
-    /** A walk over all runs that lie in extents. */
-    static ClusterWalk ofRuns(Rewrites rewrites, Runs runs) {
-        return ofRuns(rewrites, any -> true, runs);
+    private static boolean isActive(Bucket bucket) {
+        return bucket.state() == Bucket.State.ACTIVE;
     }
 
-    /** The same in some buckets. */
+    /** A walk over all runs that lie in extents. */
+    static ClusterWalk ofRuns(Rewrites rewrites, Runs runs) {
+        return ofRuns(rewrites, ClusterWalk::isActive, runs);
+    }
+
+    /** The same in some buckets, which need not be active. */
     static ClusterWalk ofRuns(Rewrites rewrites, Predicate<Bucket> isVisited, Runs runs) {
-        return new ClusterWalk(rewrites, () -> new Visit() {
+        return new ClusterWalk(rewrites, isVisited, () -> new Visit() {
             private ByteBuffer position = ByteBuffer.allocate(0);
 
             @Override
             public boolean page(Bucket bucket, Partition partition)
                     throws JobException, RefusedException, RequestException {
-                if (!isVisited.test(bucket)) {
-                    return false;
-                }
                 FoundRuns found = rewrites.metadata.query(
                         partition.group(),
                         new FindRuns(
@@ -104,7 +111,7 @@ final class ClusterWalk {
         }
         Bucket bucket = rewrites.buckets.find(buckets.getFirst()).orElse(null);
         if (bucket == null
-                || bucket.state() != Bucket.State.ACTIVE
+                || !isVisited.test(bucket)
                 || partition >= bucket.partitions().size()) {
             buckets.removeFirst();
             partition = 0;

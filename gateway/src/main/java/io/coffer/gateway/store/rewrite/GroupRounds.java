@@ -106,15 +106,11 @@ final class GroupRounds implements Step {
     }
 
     Job job(JobKind kind) {
-        return job(kind, BETWEEN_ROUNDS);
-    }
-
-    Job job(JobKind kind, Duration betweenRounds) {
         return Job.of(
                         kind,
                         this,
                         () -> round.isEmpty() ? AFTER_FAILURE : Duration.ZERO,
-                        () -> problem.isEmpty() ? betweenRounds : AFTER_FAILURE)
-                .firstAfter(betweenRounds);
+                        () -> problem.isEmpty() ? BETWEEN_ROUNDS : AFTER_FAILURE)
+                .firstAfter(BETWEEN_ROUNDS);
     }
 }

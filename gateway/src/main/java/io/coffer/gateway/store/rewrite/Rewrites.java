@@ -46,7 +46,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.Collectors;
 
 /** Holds what conversions, packing and the jobs of storage classes share, and starts their jobs. Thread-safe. */
 public final class Rewrites implements Measured {
@@ -123,6 +122,7 @@ public final class Rewrites implements Measured {
                         .firstAfter(packer.betweenSweeps()),
                 moves(share).job(),
                 locks(share).job(),
+                lockSearch(share).job(),
                 restores(share).job(),
                 upkeep.job());
     }
@@ -133,6 +133,10 @@ public final class Rewrites implements Measured {
 
     public ClassMover locks(GatewayShare.Source share) {
         return new ClassMover(this, share, true);
+    }
+
+    public LockSearch lockSearch(GatewayShare.Source share) {
+        return new LockSearch(this, share);
     }
 
     public Restorer restores(GatewayShare.Source share) {
@@ -229,16 +233,15 @@ public final class Rewrites implements Measured {
                             .filter(run -> !target.layout().fits(run.stored()))
                             .toList());
             keptBytes.add(result.keptBytes());
-            // A recall must end, so locked bytes for which the policy is too weak get the store's own.
+            // Locked bytes must leave a tier even if the policy is too weak for them, so they get the store's own.
+            // That may be outside the sites of the policy, but so is the tier.
             List<FoundRun> stranded =
                     result.kept().stream().filter(FoundRun::isInTier).toList();
             if (stranded.isEmpty()) {
                 return result;
             }
             return result.and(
-                    target.layout().policy().sites().isAny()
-                            ? rewriter.rewrite(target(bucket, partition, writer.configuredPolicy(), stranded), stranded)
-                            : leftInTier(stranded));
+                    rewriter.rewrite(target(bucket, partition, writer.configuredPolicy(), stranded), stranded));
         }
         StorageClass tier = wanted.orElseThrow();
         List<FoundRun> refused =
@@ -259,19 +262,9 @@ public final class Rewrites implements Measured {
         }
     }
 
-    private static boolean isRefused(FoundRun run, StorageClass tier) {
+    static boolean isRefused(FoundRun run, StorageClass tier) {
         VersionLock lock = run.lock();
         return lock != null && (tier.refusesLocked() || lock.isUnderComplianceHold());
-    }
-
-    /** The store's own policy would leave the sites of the bucket, so these keys fail until an operator decides. */
-    private static RunRewriter.Result leftInTier(List<FoundRun> runs) {
-        return new RunRewriter.Result(
-                0,
-                runs.stream().map(FoundRun::key).collect(Collectors.toSet()),
-                "the locked version of '" + runs.getFirst().key()
-                        + "' cannot leave its tier for a protection that is weaker than the store's own; choose a stronger policy",
-                List.of());
     }
 
     /** Gives locked versions the class STANDARD in place of a tier that may not hold them. That queues their keys, so their bytes stay or come back. */

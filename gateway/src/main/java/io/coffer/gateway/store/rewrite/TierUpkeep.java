@@ -156,7 +156,6 @@ public final class TierUpkeep implements Step, Measured {
 
         private long inspectedMillis;
         private TierState.Claim claim = TierState.NONE.claim();
-        private final LockSearch locks;
         private boolean isFenced;
         private long checkedMillis;
         private long countedMillis;
@@ -164,7 +163,6 @@ public final class TierUpkeep implements Step, Measured {
 
         Care(StorageClass defined) {
             this.defined = defined;
-            this.locks = new LockSearch(rewrites, defined);
         }
 
         /** Returns the problem; empty if there is none. */
@@ -214,16 +212,9 @@ public final class TierUpkeep implements Step, Measured {
             if (failed != null && (usage.queuedKeys() == 0 || isOver(failed.millis(), FAILED_MOVE_SHOWN_FOR))) {
                 tiers.change(defined, known -> failed.equals(known.failedMove()) ? known.withFailedMove(null) : known);
             }
-            if (defined.tier() != null && tiers.followSettings(defined)) {
-                hasMore = true;
-                return;
-            }
-            // These come first, because a tier that cannot be changed can still be recalled and searched.
+            // This comes first, because a tier that cannot be changed can still be recalled.
             boolean isRecalling = recall(state);
             hasMore = isRecalling;
-            if (defined.tier() != null) {
-                hasMore |= locks.step(usage.extents() == 0);
-            }
             if (!state.claim().equals(claim)) {
                 claim = state.claim();
                 search = null;

@@ -177,10 +177,29 @@ public final class Tiers implements Measured {
     }
 
     /** Whether the remote of a tier may get another endpoint. A store there could answer a recall with other bytes for a locked version. */
-    public boolean mayMove(StorageClass defined, String endpoint, String accessKey) throws RequestException {
+    public boolean mayMove(StorageClass defined, String endpoint, String accessKey)
+            throws RefusedException, RequestException {
         TierLocks found = TierLocks.stored(metadata).read().value().get(idOf(defined));
-        boolean hasLocked = defined.takesLocked() || (found != null && found.versions() > 0);
-        return !hasLocked || bucketOf(defined).mayHoldLockedAt(endpoint, accessKey);
+        boolean mayHaveLocked = defined.takesLocked()
+                || (found != null && found.versions() > 0)
+                || (hasNewLocks() && !isEmpty(defined));
+        return !mayHaveLocked || bucketOf(defined).mayHoldLockedAt(endpoint, accessKey);
+    }
+
+    private boolean hasNewLocks() throws RefusedException, RequestException {
+        if (metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+            for (GroupId group : maps.get().bucketGroups()) {
+                if (!metadata.query(group, WaitingLock.OLDEST).revisits().isEmpty()) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Whether no group uses an object in a remote tier. */
+    public boolean isEmpty(StorageClass defined) throws RefusedException, RequestException {
+        return usage(defined.id().value()).extents() == 0;
     }
 
     private static void requireRoom(List<StorageClass> all, StorageClass added) throws RefusedException {

@@ -13,6 +13,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.BucketId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
@@ -20,7 +21,12 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.rewrite.ListRevisits;
+import io.coffer.common.metadata.rewrite.Revisit;
 import io.coffer.common.metadata.tier.StorageClass;
+import io.coffer.common.metadata.tier.TierCommand;
+import io.coffer.common.metadata.tier.TierQuery;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.feature.durability.Tolerance;
 import io.coffer.gateway.feature.health.Alarm;
@@ -289,6 +295,27 @@ final class AlarmsTest extends AdminFixture {
         expect(AlarmKind.LOCKED_VERSIONS_EXPOSED);
         assertThat(ok("GET", "/v1/health", "").toString()).contains("COLD", "2 locked versions", "vault/k");
         TierLocks.stored(metadata).update(_ -> Map.of("1", new TierLocks("COLD", true, now, 2, List.of("vault/k"))));
+        expect();
+    }
+
+    @Test
+    void aNewLockHasWaitedForAMinuteWhateverTheJobsDo() {
+        finishTheUpgrade();
+        GroupId buckets = GroupId.ONLY_BUCKETS;
+        group.tell(buckets, new RaiseGroupVersion(KnownVersions.OWN.newest()));
+        BucketId vault = group.given().bucket("vault", ROOT).id();
+        group.tell(buckets, new TierCommand.QueueMoves(vault, List.of("k"), true));
+        now += Duration.ofSeconds(50).toMillis();
+        group.tell(buckets, new TierCommand.QueueMoves(vault, List.of("a", "k"), true));
+        expect();
+
+        now += Duration.ofSeconds(20).toMillis();
+        assertThat(expect(AlarmKind.LOCKED_VERSIONS_EXPOSED).get("problem").asString())
+                .contains("on vault/k, has waited for 1 minute.");
+
+        List<Revisit> oldest = group.ask(buckets, new TierQuery.ListNewLocks(new ListRevisits(null, 1)))
+                .revisits();
+        group.tell(buckets, new TierCommand.FinishMoves(oldest, true));
         expect();
     }
 

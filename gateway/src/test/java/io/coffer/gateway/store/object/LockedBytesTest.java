@@ -3,16 +3,17 @@ package io.coffer.gateway.store.object;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Sites;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.job.Step;
-import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.HoldDuration;
-import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.object.DataRun;
@@ -21,16 +22,12 @@ import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionChange;
-import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.rewrite.ConversionProgress;
 import io.coffer.common.metadata.rewrite.FindRuns;
 import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.rewrite.RunReplacement;
-import io.coffer.common.metadata.tier.ClassChange;
-import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.common.metadata.tier.StorageClass;
-import io.coffer.common.metadata.tier.TierCommand;
 import io.coffer.common.metadata.tier.TierUsage;
 import io.coffer.gateway.store.rewrite.Rewrites;
 import io.coffer.gateway.store.tier.LockSettings;
@@ -41,82 +38,11 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
-/** The bytes of locked versions under conversions and storage classes. The bucket begins with three copies. */
-class LockedBytesTest extends RewriteFixture {
-    private static final VolumeId ONE_COPY = new VolumeId(3);
-    private static final long UNTIL = 4_000_000_000_000L;
-    private static final VersionChange RETENTION = retention(UNTIL);
-
-    private final Step mover = rewrites.moves(() -> hash -> true);
-    private final Step upkeep = rewrites.upkeep(() -> hash -> true);
-    private final Step locker = rewrites.locks(() -> hash -> true);
-    private Bucket bucket;
-
-    private static VersionChange retention(long until) {
-        return new VersionChange.Retention(RetentionMode.COMPLIANCE, until, false);
-    }
-
-    @BeforeEach
-    void create() throws Exception {
-        buckets.set(newBucket("vault"), new BucketSetting.Locks(new ObjectLock(true, null)));
-        bucket = group.bucket("vault");
-        group.given()
-                .volume(new Volume(
-                        ONE_COPY,
-                        1,
-                        "replica-1",
-                        new ProtectionScheme.Replicated(1),
-                        Volume.State.OPEN,
-                        members.subList(0, 1)));
-        maps.refresh();
-    }
-
-    private StorageClass tier(boolean isNamedInSettings) throws Exception {
-        remote.hasObjectLock = true;
-        remote.isNamedInSettings = isNamedInSettings;
-        return tiers.define("COLD", "", new StorageClass.Tier("r", "b", "", "", false), false);
-    }
-
-    private ObjectVersion head(String key) {
-        return find(bucket, key, VersionSelector.LATEST).version();
-    }
-
-    private void change(ObjectVersion version, VersionChange change) {
-        group.tell(
-                GROUP,
-                new ObjectCommand.ChangeVersion(
-                        ref(bucket), version.key(), new VersionSelector.Exact(version.version()), change));
-    }
-
-    private byte[] putLocked(String key) throws Exception {
-        byte[] bytes = put(bucket, key, LARGE);
-        change(head(key), RETENTION);
-        return bytes;
-    }
-
-    private void transition(String key, StorageClass to) {
-        group.tell(GROUP, new TierCommand.SetClasses(ref(bucket), List.of(ClassChange.of(head(key), to))));
-    }
-
-    private List<VolumeId> volumes(ObjectVersion version) {
-        return find(bucket, version.key(), new VersionSelector.Exact(version.version())).runs().stream()
-                .map(run -> ((DataRun.ExtentRun) run).slice().volume())
-                .distinct()
-                .toList();
-    }
-
-    private void convert(String policy, Step job) throws Exception {
-        buckets.convert(bucket, policy);
-        finish(job);
-        bucket = group.bucket("vault");
-    }
-
-    private ConversionProgress progress() throws Exception {
-        return buckets.conversions(false).getFirst().progress();
-    }
+/** The bytes of locked versions under conversions and storage classes. */
+class LockedBytesTest extends LockFixture {
 
     /** Ends with the rescue, because the sweep after it reads objects at random. */
     private void takeOver(StorageClass tier) throws Exception {
@@ -125,16 +51,6 @@ class LockedBytesTest extends RewriteFixture {
             assertThat(steps).as("the rescue ends").isLessThan(1000);
             upkeep.run();
         }
-    }
-
-    private void assertStaysInCluster(String key, byte[] bytes) throws Exception {
-        reclaim();
-        finish(upkeep);
-        assertThat(volumes(head(key))).containsExactly(COPIES);
-        assertThat(ClassMark.of(head(key).attributes())).isEqualTo(ClassMark.NONE);
-        assertThat(tiers.usage(0)).isEqualTo(TierUsage.NONE);
-        assertThat(remote.extents()).isEmpty();
-        assertHas(bucket, key, bytes);
     }
 
     @Test
@@ -285,8 +201,8 @@ class LockedBytesTest extends RewriteFixture {
     }
 
     @Test
-    void aLockedVersionThatCannotLeaveItsTierFailsTheJob() throws Exception {
-        put(bucket, "k", LARGE);
+    void aConversionToAWeakPolicyWithSitesGivesLockedBytesFromATierTheStoresOwnAndEnds() throws Exception {
+        byte[] bytes = put(bucket, "k", LARGE);
         transition("k", tier(false));
         finish(mover);
         ProtectionScheme one = new ProtectionScheme.Replicated(1);
@@ -301,12 +217,16 @@ class LockedBytesTest extends RewriteFixture {
                         Volume.State.OPEN,
                         members.subList(0, 1)));
         maps.refresh();
-        buckets.convert(bucket, "here");
-        bucket = group.bucket("vault");
-
         change(head("k"), RETENTION);
 
-        assertThatThrownBy(() -> finish(locker)).hasMessageContaining("cannot leave its tier");
+        convert("here", converter);
+
+        assertThat(progress().stage()).isEqualTo(ConversionProgress.Stage.CONVERTED);
+        assertThat(progress().lockedBytes()).isEqualTo(LARGE);
+        assertThat(volumes(head("k"))).containsExactly(COPIES);
+        finish(locker);
+        assertThat(waitingLocks()).isEmpty();
+        assertHas(bucket, "k", bytes);
     }
 
     @Test
@@ -323,8 +243,19 @@ class LockedBytesTest extends RewriteFixture {
         remote.objects.put(added.name(), remote.objects.get(written.name()));
 
         remote.denied.add(written.name());
-        takeOver(vault);
+        Logger rescue = (Logger) LoggerFactory.getLogger("io.coffer.gateway.store.rewrite.Rescue");
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        rescue.addAppender(log);
+        try {
+            takeOver(vault);
+        } finally {
+            rescue.detachAppender(log);
+        }
         assertThat(slices(bucket, "k")).isEqualTo(before);
+        assertThat(log.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .anyMatch(line -> line.contains("a locked version of vault/k cannot be read"));
 
         remote.denied.clear();
         remote.objects.remove(written.name());
@@ -358,7 +289,7 @@ class LockedBytesTest extends RewriteFixture {
         put(bucket, "k", LARGE);
         transition("k", tier(false));
         finish(mover);
-        finish(upkeep);
+        finish(search);
         assertThat(TierLocks.stored(metadata).read().value().values())
                 .singleElement()
                 .matches(found -> !found.exposes());
@@ -366,10 +297,36 @@ class LockedBytesTest extends RewriteFixture {
         // A group that has only now reached the cluster's version shows its locks in the same way.
         change(head("k"), RETENTION);
         ahead = ahead.plusMinutes(2);
-        finish(upkeep);
+        finish(search);
         assertThat(TierLocks.stored(metadata).read().value().values())
                 .singleElement()
                 .matches(TierLocks::exposes);
+    }
+
+    @Test
+    void neitherAPauseNorAForcedDeletionHidesLockedVersionsFromTheSearch() throws Exception {
+        StorageClass cold = tier(false);
+        put(bucket, "k", LARGE);
+        transition("k", cold);
+        finish(mover);
+        change(head("k"), RETENTION);
+        group.tell(new BucketCommand.BeginPurge(bucket.id()));
+        group.tell(
+                GROUP,
+                new ObjectCommand.PurgePartition(
+                        bucket.id(), bucket.partitions().getFirst().id(), ByteBuffer.allocate(0), 1, 0));
+
+        finish(search);
+
+        assertThat(TierLocks.stored(metadata).read().value().values())
+                .singleElement()
+                .matches(TierLocks::exposes);
+        assertThat(List.of(JobKind.LOCK_SEARCH, JobKind.TIER_LOCKS)).noneMatch(JobKind::isPausable);
+        tiers.forget(cold);
+        finish(search);
+        assertThat(TierLocks.stored(metadata).read().value())
+                .as("the result ends with its class")
+                .isEmpty();
     }
 
     @Test
@@ -391,11 +348,12 @@ class LockedBytesTest extends RewriteFixture {
         transition("k", vault);
         transition("open", vault);
         finish(mover);
+        finish(locker);
         // An earlier release has left the same.
         remote.locks.clear();
         remote.isNamedInSettings = false;
 
-        finish(upkeep);
+        finish(search);
         assertThat(TierLocks.stored(metadata).read().value().values())
                 .singleElement()
                 .satisfies(found -> {
@@ -408,8 +366,8 @@ class LockedBytesTest extends RewriteFixture {
         assertHas(bucket, "k", bytes);
 
         remote.isNamedInSettings = true;
-        finish(upkeep);
-        finish(mover);
+        finish(search);
+        finish(locker);
         assertThat(TierLocks.stored(metadata).read().value().values()).noneMatch(TierLocks::exposes);
         assertThat(remote.locks).hasSize(slices(bucket, "k").size());
     }

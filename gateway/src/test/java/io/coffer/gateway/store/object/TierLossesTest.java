@@ -280,6 +280,26 @@ class TierLossesTest extends RewriteFixture {
     }
 
     @Test
+    void moreThanAPageOfRestoresThatAlwaysFailHoldsUpNoOtherRestore() throws Exception {
+        for (int i = 0; i < 17; i++) {
+            remote.objects.remove(putCold("lost" + i));
+            restores.begin(bucket, head("lost" + i), 1);
+        }
+        List<String> whole = List.of("a", "b", "c", "d");
+        for (String key : whole) {
+            putCold(key);
+            restores.begin(bucket, head(key), 1);
+        }
+
+        assertThatThrownBy(() -> finish(restorer)).hasMessageContaining("could not be restored");
+
+        for (String key : whole) {
+            restores.requireReadable(bucket, head(key));
+        }
+        assertThat(tiers.usage(0).pendingRestores()).isEqualTo(17);
+    }
+
+    @Test
     void aClassShowsItsFailingMovesUntilTheyWork() throws Exception {
         queue("k", LARGE);
         remote.fails = () -> true;

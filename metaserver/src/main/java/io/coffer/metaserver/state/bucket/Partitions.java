@@ -19,6 +19,16 @@ public final class Partitions {
         if (stored.closed()) {
             throw new RefusedException(Refusal.NO_SUCH_BUCKET);
         }
+        return current(reader, ref, stored);
+    }
+
+    /** The same, but the partition may be closed. A forced deletion closes it, and opens it again if it has locked versions. */
+    public static StoredPartition requireOpenOrClosed(Reader reader, PartitionRef ref) throws RefusedException {
+        return current(reader, ref, find(reader, ref));
+    }
+
+    private static StoredPartition current(Reader reader, PartitionRef ref, StoredPartition stored)
+            throws RefusedException {
         if (stored.partition().epoch() != ref.epoch()) {
             throw new RefusedException(Refusal.WRONG_PARTITION);
         }

@@ -5,13 +5,14 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.object.Provenance;
-import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.bucket.Revisits;
 import io.coffer.metaserver.state.change.BucketLog;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
+import io.coffer.metaserver.state.content.LockQueue;
+import io.coffer.metaserver.state.content.MoveQueue;
 import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
@@ -119,7 +120,7 @@ public final class KeyVersions {
             add(version, kind);
         } else {
             putOther(version);
-            Revisits.noteVersion(scope, key, version.attributes());
+            noteNew(version);
             scope.count(key, usage -> usage.plusVersion(version.deleteMarker(), version.size(), 1));
             log(kind, version);
         }
@@ -148,7 +149,7 @@ public final class KeyVersions {
             moveToOthers(current);
         }
         SealFences.moved(tx, version.content());
-        Revisits.noteVersion(scope, key, version.attributes());
+        noteNew(version);
         if (version.deleteMarker()) {
             putOther(version);
             tx.put(ObjectRows.MARKERS, reader.objectRow(), version.sequence());
@@ -211,8 +212,9 @@ public final class KeyVersions {
 
     /** The same for a change that clients do not see. */
     void store(StoredVersion after) {
-        if (isLockedAnewInClass(after)) {
-            // Its bytes must leave a tier, or be locked there for as long.
+        if (isLockedAnew(after)) {
+            // Even bytes in the cluster may be on their way to a tier, with the former lock.
+            LockQueue.add(tx, scope.stamp(), scope.bucket(), key);
             Revisits.noteVersion(scope, key, after.attributes());
         }
         StoredVersion current = current();
@@ -223,14 +225,32 @@ public final class KeyVersions {
         }
     }
 
-    private boolean isLockedAnewInClass(StoredVersion after) {
-        VersionLock lock = after.attributes().lock();
-        if (!LockRules.bindsBytes(tx, lock, scope.stamp().lockMillis())
-                || ClassMark.of(after.attributes()).id() == 0) {
+    private boolean isLockedAnew(StoredVersion after) {
+        if (!isLockedAmongClasses(after)) {
             return false;
         }
         StoredVersion before = find(new VersionSelector.Exact(after.id()));
-        return before == null || !before.attributes().lock().equals(lock);
+        return (before == null
+                        || !before.attributes().lock().equals(after.attributes().lock()))
+                && (ClassMark.of(after.attributes()).id() != 0 || LockQueue.mayBeInTier(tx, after.content()));
+    }
+
+    private void noteNew(StoredVersion version) {
+        Revisits.noteVersion(scope, key, version.attributes());
+        noteLock(version);
+    }
+
+    /** A version may share bytes that lie in a remote tier. They must leave it, or be locked there for as long. */
+    private void noteLock(StoredVersion version) {
+        if (isLockedAmongClasses(version) && LockQueue.mayBeInTier(tx, version.content())) {
+            LockQueue.add(tx, scope.stamp(), scope.bucket(), key);
+        }
+    }
+
+    private boolean isLockedAmongClasses(StoredVersion version) {
+        return LockRules.bindsBytes(
+                        tx, version.attributes().lock(), scope.stamp().lockMillis())
+                && MoveQueue.hasClasses(tx, scope.bucket());
     }
 
     /**
@@ -301,6 +321,8 @@ public final class KeyVersions {
         deleteOther(newest);
         SealFences.moved(tx, newest.content());
         Revisits.noteMove(scope, key, key);
+        // A walk through the runs of the key may have passed this row.
+        noteLock(newest);
         tx.put(ObjectRows.OBJECTS, reader.objectRow(), newest);
         scope.count(key, usage -> usage.plusCurrent(1));
     }

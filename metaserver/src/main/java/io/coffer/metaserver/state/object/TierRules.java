@@ -26,6 +26,7 @@ import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.LockQueue;
 import io.coffer.metaserver.state.content.MoveQueue;
 import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.ReleaseTask;
@@ -63,6 +64,10 @@ public final class TierRules {
                 return new CountReply(keep(tx, stamp, c) ? 1 : 0);
             }
             case TierCommand.FinishRestore c -> finish(tx, stamp, c);
+            case TierCommand.QueueMoves c
+            when c.forLocks() -> bounded(c.keys()).forEach(key -> LockQueue.add(tx, stamp, c.bucket(), key));
+            case TierCommand.FinishMoves c
+            when c.forLocks() -> bounded(c.moves()).forEach(lock -> LockQueue.finish(tx, lock));
             case TierCommand.QueueMoves c ->
                 bounded(c.keys()).forEach(key -> MoveQueue.add(tx, stamp, c.bucket(), key));
             case TierCommand.FinishMoves c -> bounded(c.moves()).forEach(move -> MoveQueue.finish(tx, move));
@@ -74,6 +79,8 @@ public final class TierRules {
         return switch (query) {
             case TierQuery.ListMoves(ListRevisits page) ->
                 new RevisitsReply(MoveQueue.list(reader, page.after(), Math.min(page.limit(), Query.MAX_PAGE)));
+            case TierQuery.ListNewLocks(ListRevisits page) ->
+                new RevisitsReply(LockQueue.list(reader, page.after(), Math.min(page.limit(), Query.MAX_PAGE)));
             case TierQuery.ListRestores q -> pending(reader, q);
             case TierQuery.GetRestore q ->
                 new RestoresReply(restoreOf(reader, q).stream().toList());

@@ -84,7 +84,7 @@ public final class RunWalk {
         if (q.limit() < 0 || q.limit() > Query.MAX_PAGE) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "a page of " + q.limit());
         }
-        RunWalk walk = new RunWalk(reader, q, Partitions.require(reader, q.partition()));
+        RunWalk walk = new RunWalk(reader, q, Partitions.requireOpenOrClosed(reader, q.partition()));
         ByteBuffer next = q.limit() == 0 ? q.position() : walk.from(RunPosition.decode(q.position()));
         return new FoundRuns(
                 walk.found,

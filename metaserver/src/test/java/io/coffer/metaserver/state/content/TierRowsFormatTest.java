@@ -20,9 +20,11 @@ import io.coffer.metaserver.store.ScalarRows;
 import io.coffer.metaserver.store.StoreResources;
 import io.coffer.metaserver.store.Table;
 import io.coffer.metaserver.store.Transaction;
+import io.coffer.proto.metadata.CommandMessages;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +41,7 @@ class TierRowsFormatTest {
             Transaction tx = store.begin();
             VersionRestore restore = new VersionRestore(BUCKET, "k", new VersionId(5), 2, 0);
             MoveQueue.add(tx, new Stamp(9, 9), BUCKET, "k");
+            LockQueue.add(tx, new Stamp(9, 9), BUCKET, "k");
             TierRows.countExtent(tx, new StoredExtent(VolumeId.ofTier(16), 100, 1, 0), 1, 0);
             tx.put(TierRows.RESTORES, TierRows.pending(BUCKET, 5), restore);
             tx.put(TierRows.RESTORES, TierRows.restored(BUCKET, 5), restore.until(8));
@@ -69,7 +72,20 @@ class TierRowsFormatTest {
                     1700000000000000070000000000000005=080712016b1905000000000000002002
                     1800000000000000070000000000000005=080712016b19050000000000000020022808
                     1900000000000000010000000000000002=0a12090100000000000000110200000000000000121a0a120903000000000000001104000000000000001006180120641808
+                    1a000000000000000900000000000000076b=
                     """);
+        }
+    }
+
+    @Test
+    void theCommandsForTheQueueOfNewLocks() {
+        for (boolean forLocks : new boolean[] {false, true}) {
+            CommandMessages.Command.Builder envelope = CommandMessages.Command.newBuilder();
+            String flag = forLocks ? "c00201" : "";
+            new TierCommand.QueueMoves(BUCKET, List.of("k"), forLocks).writeTo(envelope);
+            assertThat(HEX.formatHex(envelope.getQueueMoves().toByteArray())).isEqualTo("080712016b" + flag);
+            new TierCommand.FinishMoves(List.of(), forLocks).writeTo(envelope);
+            assertThat(HEX.formatHex(envelope.getFinishMoves().toByteArray())).isEqualTo(flag);
         }
     }
 

@@ -173,7 +173,8 @@ public final class RemoteRoutes {
     }
 
     /** @param moves whether the endpoint changes. A new key alone concerns only the tiers that the hosts name. */
-    private void requireNoLockedTier(Remote remote, boolean moves) throws AdminException, RequestException {
+    private void requireNoLockedTier(Remote remote, boolean moves)
+            throws AdminException, RefusedException, RequestException {
         for (StorageClass defined : classes.all()) {
             StorageClass.Tier tier = defined.tier();
             if (tier != null
@@ -183,7 +184,7 @@ public final class RemoteRoutes {
                 throw new AdminException(
                         409,
                         "InUse",
-                        "the storage class %s keeps locked versions at this remote; add %s to the setting locks.tiers of the hosts first"
+                        "the storage class %s keeps locked versions at this remote, or new locks still wait for the job tier-locks; add %s to the setting locks.tiers of the hosts first"
                                 .formatted(
                                         defined.name(),
                                         LockSettings.entry(remote.endpoint(), remote.accessKey(), tier.bucket())));
