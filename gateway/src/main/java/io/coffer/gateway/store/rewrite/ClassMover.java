@@ -194,10 +194,14 @@ public final class ClassMover implements Step {
         finish(group, done);
     }
 
-    /** The keys whose runs must leave their tiers. A move may miss its version, so their locks stay queued until a walk finds no such run. */
+    /**
+     * The keys whose versions must leave their tiers. A move may miss its version, so their locks stay queued until a walk finds no such run. The
+     * parts of an upload may stay, and its completion queues its lock.
+     */
     private static Set<String> keysThatLeave(Map<Optional<StorageClass>, List<FoundRun>> byClass) {
         Set<String> keys = new HashSet<>();
         byClass.forEach((wanted, runs) -> runs.stream()
+                .filter(run -> run.version() != 0)
                 .filter(run -> wanted.filter(tier -> run.isIn(tier.id()) && !Rewrites.isRefused(run, tier))
                         .isEmpty())
                 .forEach(run -> keys.add(run.key())));

@@ -10,8 +10,10 @@ import io.coffer.common.job.Step;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.rewrite.FindRuns;
 import io.coffer.common.metadata.rewrite.ListRevisits;
 import io.coffer.common.metadata.rewrite.Revisit;
@@ -111,6 +113,44 @@ class NewLocksTest extends LockFixture {
 
         assertThat(waitingLocks()).containsExactly("parts", "copy", "composed", "log");
         assertAllAreSafe("parts", "copy", "composed", "log");
+    }
+
+    /** The job would read the pieces of every earlier version after each append, and other locks would wait for that. */
+    @Test
+    void anAppendWaitsForTheJobOnlyIfItsKeyMayHaveBytesInATier() throws Exception {
+        StorageClass cold = tier(false);
+        putIn(cold, "recalled");
+        tiers.setState(cold, StorageClass.State.RECALLING);
+        finish(upkeep);
+        assertThat(ClassMark.of(head("recalled").attributes())).isEqualTo(ClassMark.NONE);
+        lockNewVersions();
+
+        for (int i = 0; i < 3; i++) {
+            append(bucket, "log", LARGE);
+        }
+        append(bucket, "recalled", LARGE);
+
+        assertThat(waitingLocks()).containsExactly("recalled");
+        assertAllAreSafe("recalled");
+    }
+
+    @Test
+    void anUnfinishedUploadWithPartsInATierKeepsNoLockOfItsKeyWaiting() throws Exception {
+        StorageClass cold = tier(false);
+        putIn(cold, "k");
+        ObjectAttributes locked =
+                head("k").attributes().withLock(new VersionLock(RetentionMode.COMPLIANCE, UNTIL, false));
+        UploadId copy = UploadId.create(System.currentTimeMillis(), random);
+        Payload shared = new Payload.Shared(ref(bucket), "k", head("k").version(), 0, LARGE);
+        group.tell(GROUP, new UploadCommand.CreateUpload(ref(bucket), "k", copy, OWNER, OWNER, locked, null, null));
+        group.tell(GROUP, new UploadCommand.PutPart(ref(bucket), "k", copy, 1, "0".repeat(32), LARGE, null, shared));
+
+        change(head("k"), RETENTION);
+        assertAllAreSafe("k");
+
+        complete(bucket, "k", copy);
+        assertThat(waitingLocks()).containsExactly("k");
+        assertAllAreSafe("k");
     }
 
     @Test

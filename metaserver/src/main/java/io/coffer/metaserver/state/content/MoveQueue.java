@@ -41,6 +41,10 @@ public final class MoveQueue {
         }
     }
 
+    public static boolean has(Reader reader, BucketId bucket, String key) {
+        return reader.get(KEYS, row(bucket, key)) != null;
+    }
+
     /** Whether a key of the bucket was ever queued. All content of any other bucket is stored under the bucket's policy. */
     public static boolean hasClasses(Reader reader, BucketId bucket) {
         return reader.get(TierRows.CLASSED_BUCKETS, TierRows.classedBucket(bucket)) != null;

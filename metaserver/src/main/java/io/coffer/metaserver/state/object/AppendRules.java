@@ -8,7 +8,6 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Versioning;
-import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.ObjectCommand.AppendObject;
@@ -58,7 +57,7 @@ final class AppendRules {
         Revisits.noteWrite(scope, c.partition(), c.key(), c.payload());
         StoredVersion version =
                 current == null ? first(scope, versions, c, added) : longer(scope, versions, c, current, added);
-        versions.add(version, ObjectChange.Kind.OBJECT_PUT);
+        versions.addAppended(version);
         return new CompleteReply(
                 version.id(),
                 version.nullVersion(),

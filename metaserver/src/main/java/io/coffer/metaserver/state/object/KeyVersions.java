@@ -120,7 +120,8 @@ public final class KeyVersions {
             add(version, kind);
         } else {
             putOther(version);
-            noteNew(version);
+            Revisits.noteVersion(scope, key, version.attributes());
+            noteLock(version);
             scope.count(key, usage -> usage.plusVersion(version.deleteMarker(), version.size(), 1));
             log(kind, version);
         }
@@ -134,6 +135,19 @@ public final class KeyVersions {
 
     /** Makes a version the newest. A null version takes the place of the null version before it, wherever that was. */
     public void add(StoredVersion version, ObjectChange.Kind kind) throws RefusedException {
+        makeNewest(version, kind);
+        noteLock(version);
+    }
+
+    /** The same for an append. Its bytes lie in a remote tier only if its key is queued, by the invariant of {@link MoveQueue}. */
+    void addAppended(StoredVersion version) throws RefusedException {
+        makeNewest(version, ObjectChange.Kind.OBJECT_PUT);
+        if (isLockedAmongClasses(version) && MoveQueue.has(tx, scope.bucket(), key)) {
+            noteLock(version);
+        }
+    }
+
+    private void makeNewest(StoredVersion version, ObjectChange.Kind kind) throws RefusedException {
         StoredVersion current = current();
         boolean hidden = current == null && newestMarker() != null;
         if (version.nullVersion()) {
@@ -149,7 +163,7 @@ public final class KeyVersions {
             moveToOthers(current);
         }
         SealFences.moved(tx, version.content());
-        noteNew(version);
+        Revisits.noteVersion(scope, key, version.attributes());
         if (version.deleteMarker()) {
             putOther(version);
             tx.put(ObjectRows.MARKERS, reader.objectRow(), version.sequence());
@@ -233,11 +247,6 @@ public final class KeyVersions {
         return (before == null
                         || !before.attributes().lock().equals(after.attributes().lock()))
                 && (ClassMark.of(after.attributes()).id() != 0 || LockQueue.mayBeInTier(tx, after.content()));
-    }
-
-    private void noteNew(StoredVersion version) {
-        Revisits.noteVersion(scope, key, version.attributes());
-        noteLock(version);
     }
 
     /** A version may share bytes that lie in a remote tier. They must leave it, or be locked there for as long. */
