@@ -40,7 +40,8 @@ final class ChunkReads {
 
     /** A race of reads of one range from several places. */
     HedgedRead race(ChunkRange range) {
-        return new HedgedRead((copy, into) -> read(range, copy, into));
+        return new HedgedRead(
+                (copy, into) -> read(range, copy, into), places.health().ticker());
     }
 
     /** Fills the buffer and flips it. */

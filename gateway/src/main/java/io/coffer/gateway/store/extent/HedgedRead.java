@@ -3,6 +3,7 @@ package io.coffer.gateway.store.extent;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.time.Ticker;
 import io.coffer.common.trace.Work;
 import io.coffer.gateway.store.placement.ReadOrder;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HedgedRead implements AutoCloseable {
     private final Source source;
+    private final Ticker ticker;
 
     /** Guarded by this, as is the next. */
     private final Deque<Finish> finished = new ArrayDeque<>();
@@ -39,8 +41,9 @@ final class HedgedRead implements AutoCloseable {
             @Nullable ChunkException failure,
             long nanos) {}
 
-    HedgedRead(Source source) {
+    HedgedRead(Source source, Ticker ticker) {
         this.source = source;
+        this.ticker = ticker;
     }
 
     /** Starts to read a copy; the buffer belongs to the race from here on. */
@@ -58,7 +61,7 @@ final class HedgedRead implements AutoCloseable {
     }
 
     private void run(ReadOrder.Copy copy, PooledBuffer buffer) {
-        long begun = System.nanoTime();
+        long begun = ticker.nanos();
         ChunkException failure = null;
         try {
             source.read(copy, buffer);
@@ -67,7 +70,7 @@ final class HedgedRead implements AutoCloseable {
         } catch (RuntimeException e) {
             failure = new ChunkException(ChunkError.UNAVAILABLE, "a read failed with a bug", e);
         }
-        finish(new Finish(copy, buffer, failure, System.nanoTime() - begun));
+        finish(new Finish(copy, buffer, failure, ticker.nanos() - begun));
     }
 
     private synchronized void finish(Finish finish) {

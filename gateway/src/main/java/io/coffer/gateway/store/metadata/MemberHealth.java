@@ -35,6 +35,11 @@ public final class MemberHealth {
         this.ticker = ticker;
     }
 
+    /** The time in which readers measure the waits that they report. */
+    public Ticker ticker() {
+        return ticker;
+    }
+
     /** Notes what a place answered. */
     public void failed(Member.Location place, ChunkError error) {
         switch (error) {
