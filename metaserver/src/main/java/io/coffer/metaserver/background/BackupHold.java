@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -102,7 +103,8 @@ public final class BackupHold implements Measured {
 
     /**
      * Chooses kept extents whose deletion ends a shortage of space; none if there is no shortage. Only extents on the disks that are short count.
-     * The replaced copies of all groups go before any deleted object, and older extents before newer ones.
+     * The replaced copies of all groups go before any deleted object, and older extents before newer ones. Deleted objects also stay
+     * if the replaced copies that are in their grace period will end the shortage.
      *
      * @param policies the names of the configured protection policies
      * @param nowMillis by this server's clock
@@ -114,7 +116,8 @@ public final class BackupHold implements Measured {
             freed.clear();
         }
         Predicate<Volume> isUnneeded = UnusedVolumes.unneeded(map, policies);
-        Set<DiskId> shortDisks = retention.shortDisks(map, isUnneeded, freed);
+        Map<DiskId, Long> expected = new HashMap<>();
+        Set<DiskId> shortDisks = retention.shortDisks(map, isUnneeded, freed, expected);
         if (shortDisks.isEmpty()) {
             return Choice.NOTHING;
         }
@@ -124,56 +127,69 @@ public final class BackupHold implements Measured {
                 .collect(Collectors.toSet());
         // Before that version no extent counts as replaced, and the leaders of other groups may not know the query.
         boolean tellsReplaced = calls.hasReached(KnownVersions.EVENT_HOLDS);
-        List<ExtentSlice> kept = tellsReplaced ? find(new Search(group, true), mark, volumes, limit) : List.of();
+        List<ExtentSlice> kept = tellsReplaced
+                ? find(new Search(group, true), mark, volumes, limit).extents()
+                : List.of();
         boolean isReplaced = !kept.isEmpty();
         if (!isReplaced) {
-            kept = find(new Search(group, false), mark, volumes, limit);
-            if (tellsReplaced && !kept.isEmpty() && anyGroupKeepsReplaced(map, volumes, nowMillis)) {
-                return Choice.NOTHING;
+            kept = find(new Search(group, false), mark, volumes, limit).extents();
+            if (tellsReplaced && !kept.isEmpty()) {
+                for (KeptReply replaced : replacedInAllGroups(map, volumes, nowMillis)) {
+                    if (!replaced.extents().isEmpty()) {
+                        // The leader of that group gives them up.
+                        return Choice.NOTHING;
+                    }
+                    replaced.retiredBytes()
+                            .forEach((volume, bytes) ->
+                                    addChunks(expected, map.volumes().get(volume), bytes));
+                }
             }
         }
         List<ExtentSlice> chosen = new ArrayList<>();
-        Set<DiskId> stillShort = shortDisks;
+        Set<DiskId> stillShort = retention.shortDisks(map, isUnneeded, freed, expected);
         for (ExtentSlice extent : kept) {
             Volume volume = Objects.requireNonNull(map.volumes().get(extent.volume()));
             if (isOn(volume, stillShort)) {
                 chosen.add(extent);
-                long chunkBytes =
-                        Math.ceilDiv(extent.extentLength(), volume.scheme().readQuorum());
-                volume.members().forEach(member -> freed.merge(member.disk(), chunkBytes, Long::sum));
+                addChunks(freed, volume, extent.extentLength());
                 freedMillis = nowMillis;
-                stillShort = retention.shortDisks(map, isUnneeded, freed);
+                stillShort = retention.shortDisks(map, isUnneeded, freed, expected);
             }
         }
         return new Choice(chosen, isReplaced);
+    }
+
+    /** Adds the share of each member in some bytes of a volume. A tier has none. */
+    private static void addChunks(Map<DiskId, Long> sums, @Nullable Volume volume, long bytes) {
+        if (volume != null) {
+            long chunkBytes = Math.ceilDiv(bytes, volume.scheme().readQuorum());
+            volume.members().forEach(member -> sums.merge(member.disk(), chunkBytes, Long::sum));
+        }
     }
 
     private static boolean isOn(Volume volume, Set<DiskId> disks) {
         return volume.members().stream().anyMatch(member -> disks.contains(member.disk()));
     }
 
-    /** The leader of such a group gives them up. A group that does not answer cannot end the shortage, so it is not waited for. */
-    private boolean anyGroupKeepsReplaced(ClusterMap map, Set<VolumeId> volumes, long nowMillis)
+    /** A group that does not answer cannot end the shortage, so it is not waited for. */
+    private List<KeptReply> replacedInAllGroups(ClusterMap map, Set<VolumeId> volumes, long nowMillis)
             throws MetadataUnavailableException, InterruptedException {
         BackupMarks known = marks.read().value();
+        List<KeptReply> replies = new ArrayList<>();
         for (GroupId group : map.bucketGroups()) {
             OptionalLong mark =
                     known.earliest(group, nowMillis - retention.keepDeleted().toMillis());
             try {
-                if (mark.isPresent()
-                        && !find(new Search(group, true), mark.getAsLong(), volumes, 1)
-                                .isEmpty()) {
-                    return true;
-                }
+                replies.add(find(new Search(group, true), mark.orElse(Long.MAX_VALUE), volumes, 1));
             } catch (MetadataUnavailableException | RefusedException e) {
                 LOG.debug("group {} is not asked for its replaced copies: {}", group.value(), e.getMessage());
             }
         }
-        return false;
+        return replies;
     }
 
     /** Goes on where the last search has ended, so that a lasting shortage does not read the whole queue at every step. */
-    private List<ExtentSlice> find(Search search, long mark, Set<VolumeId> volumes, int limit)
+    private KeptReply find(Search search, long mark, Set<VolumeId> volumes, int limit)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         Position last = positions.get(search);
         long from = last != null && last.mark() == mark && last.volumes().containsAll(volumes) ? last.millis() : mark;
@@ -185,7 +201,7 @@ public final class BackupHold implements Measured {
             from = part.nextMillis();
             positions.put(search, new Position(mark, volumes, from));
         } while (part.extents().isEmpty() && !part.complete());
-        return part.extents();
+        return part;
     }
 
     /** Adds the extents that have come due since the last count. */

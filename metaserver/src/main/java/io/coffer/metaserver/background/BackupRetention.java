@@ -40,8 +40,10 @@ public record BackupRetention(Duration keepDeleted, int minFreePercent) {
      *
      * @param isUnneeded tests for volumes that get no new extents
      * @param freed bytes that were deleted on each disk, and that the map may not show yet
+     * @param expected bytes of each disk that can be deleted when their grace period has ended
      */
-    Set<DiskId> shortDisks(ClusterMap map, Predicate<Volume> isUnneeded, Map<DiskId, Long> freed) {
+    Set<DiskId> shortDisks(
+            ClusterMap map, Predicate<Volume> isUnneeded, Map<DiskId, Long> freed, Map<DiskId, Long> expected) {
         Set<String> kindsWithRoom = new HashSet<>();
         Map<String, Set<DiskId>> nearlyFull = new HashMap<>();
         for (Volume volume : map.volumes().values()) {
@@ -49,7 +51,7 @@ public record BackupRetention(Duration keepDeleted, int minFreePercent) {
                     && !isUnneeded.test(volume)
                     && !kindsWithRoom.contains(volume.policy())) {
                 List<DiskId> disks = volume.members().stream()
-                        .filter(member -> isNearlyFull(map, member, freed))
+                        .filter(member -> isNearlyFull(map, member, freed, expected))
                         .map(Member::disk)
                         .toList();
                 if (disks.isEmpty()) {
@@ -66,16 +68,17 @@ public record BackupRetention(Duration keepDeleted, int minFreePercent) {
     }
 
     /**
-     * A full disk reports no free bytes. A disk that is mounted read-only gains nothing from deletions. Deletions must go beyond the bound by enough
-     * for the disk to be reported again.
+     * A full disk reports no free bytes, and cannot wait for expected ones. A disk that is mounted read-only gains nothing from deletions.
+     * Deletions must go beyond the bound by enough for the disk to be reported again.
      */
-    private boolean isNearlyFull(ClusterMap map, Member member, Map<DiskId, Long> freed) {
+    private boolean isNearlyFull(ClusterMap map, Member member, Map<DiskId, Long> freed, Map<DiskId, Long> expected) {
         Disk disk = map.disks().get(member.disk());
         if (disk == null || map.isGone(member.location())) {
             return false;
         }
         double bound = disk.totalBytes() / 100.0 * minFreePercent;
         double margin = 2.0 * disk.totalBytes() / Limits.REPORTED_FRACTION;
-        return disk.freeBytes() < bound && disk.freeBytes() + freed.getOrDefault(disk.id(), 0L) < bound + margin;
+        long free = disk.freeBytes() + (disk.isFull() ? 0 : expected.getOrDefault(disk.id(), 0L));
+        return free < bound && free + freed.getOrDefault(disk.id(), 0L) < bound + margin;
     }
 }

@@ -386,6 +386,57 @@ final class BackupHoldTest {
         assertThat(stored()).isEmpty();
     }
 
+    /** Deletes an object after a backup, and then replaces the copy of another one in a second group. */
+    private List<ExtentId> deleteAndConvert() throws Exception {
+        metadata.tell(
+                TWO,
+                new PartitionCommand.OpenPartition(
+                        TestGroup.BUCKET, new Partition(TestGroup.PARTITION.partition(), "", "", TWO, 1)));
+        ExtentSlice deleted = put(ONE, "deleted", VOLUME);
+        ExtentSlice converted = put(TWO, "converted", VOLUME);
+        backUp();
+        discard("deleted");
+        pass(GRACE);
+        move(TWO, Map.of("converted", copyOf(converted, VOLUME.id())));
+        return List.of(deleted.extent(), converted.extent());
+    }
+
+    @Test
+    void deletedObjectsStayWhileTheReplacedCopiesThatEndAShortageAreInTheirGracePeriod() throws Exception {
+        List<ExtentId> both = deleteAndConvert();
+
+        giveUpOne();
+        assertThat(stored()).hasSameElementsAs(both);
+        time.advance(GRACE);
+        giveUpOne();
+        assertThat(stored()).as("before their release").hasSameElementsAs(both);
+        pass(Duration.ZERO);
+        assertThat(stored()).containsOnly(both.getFirst());
+
+        giveUpOne();
+        assertThat(stored()).as("no further space is expected").isEmpty();
+    }
+
+    @Test
+    void aDiskThatRefusesWritesDoesNotWaitForReplacedCopies() throws Exception {
+        List<ExtentId> both = deleteAndConvert();
+
+        cluster.report(FIRST, Disk.State.READ_ONLY, 0);
+        reclaim();
+
+        assertThat(stored()).containsOnly(both.getLast());
+    }
+
+    @Test
+    void deletedObjectsDoNotWaitForTooFewReplacedCopies() throws Exception {
+        hold = new BackupHold(calls, new BackupRetention(Duration.ofDays(7), 16));
+        List<ExtentId> both = deleteAndConvert();
+
+        giveUpOne();
+
+        assertThat(stored()).containsOnly(both.getLast());
+    }
+
     @Test
     void aRepackedPackCountsAsDeletedIfItHoldsAnObjectThatWasDeletedSinceTheBackup() throws Exception {
         List<ExtentSlice> needed = pack("needed");

@@ -121,10 +121,18 @@ public final class RowInvariants {
         pointers.clear();
         each(ObjectRows.MARKERS, (row, sequence) -> pointers.put(Arrays.toString(row), sequence));
         assertThat(pointers).isEqualTo(markers);
+        Map<VolumeId, Long> replaced = new HashMap<>();
         each(ContentRows.RETIRED, (row, retired) -> {
             use(retired.content());
+            retired.replacedBytes().forEach((volume, bytes) -> replaced.merge(volume, bytes, Long::sum));
             assertThat(queued).contains(new ReleaseTask.RetiredContent(Keys.numberOf(row)));
         });
+        each(
+                ReclaimRows.REPLACED_BYTES,
+                ReclaimRows.replacedBytes(),
+                (row, bytes) ->
+                        assertThat(replaced.remove(ReclaimRows.volume(row))).isEqualTo(bytes));
+        assertThat(replaced).isEmpty();
     }
 
     private void checkParts() {
@@ -239,8 +247,8 @@ public final class RowInvariants {
         each(
                 ReclaimRows.POSTPONED_COUNTS,
                 new byte[] {8},
-                (row, count) -> assertThat(postponed.remove(ReclaimRows.postponedVolume(row)))
-                        .isEqualTo(count));
+                (row, count) ->
+                        assertThat(postponed.remove(ReclaimRows.volume(row))).isEqualTo(count));
         assertThat(postponed).isEmpty();
         each(ContentRows.EXTENTS, (row, extent) -> {
             ExtentId id = ContentRows.extentId(row);

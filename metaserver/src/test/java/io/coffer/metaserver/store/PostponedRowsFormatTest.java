@@ -15,4 +15,9 @@ final class PostponedRowsFormatTest {
                 .isEqualTo("07000000000000000500000000000000010000000000000002");
         assertThat(ReclaimRows.postponedCount(new VolumeId(5))).asHexString().isEqualTo("080000000000000005");
     }
+
+    @Test
+    void replacedBytesAreKeyedByVolume() {
+        assertThat(ReclaimRows.replacedBytes(new VolumeId(5))).asHexString().isEqualTo("1B0000000000000005");
+    }
 }

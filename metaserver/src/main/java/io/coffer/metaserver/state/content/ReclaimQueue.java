@@ -11,10 +11,13 @@ import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
+import io.coffer.metaserver.store.Table;
 import io.coffer.metaserver.store.Tables;
 import io.coffer.metaserver.store.Transaction;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -73,13 +76,33 @@ public final class ReclaimQueue {
     }
 
     private static void countPostponed(Transaction tx, VolumeId volume, int change) {
-        byte[] row = ReclaimRows.postponedCount(volume);
-        long count = Objects.requireNonNullElse(tx.get(ReclaimRows.POSTPONED_COUNTS, row), 0L) + change;
+        count(tx, ReclaimRows.POSTPONED_COUNTS, ReclaimRows.postponedCount(volume), change);
+    }
+
+    /** Counts replaced copies when they are retired (1), and when they are released (-1). */
+    public static void countReplaced(Transaction tx, Retired retired, int sign) {
+        retired.replacedBytes()
+                .forEach((volume, bytes) ->
+                        count(tx, ReclaimRows.REPLACED_BYTES, ReclaimRows.replacedBytes(volume), sign * bytes));
+    }
+
+    private static void count(Transaction tx, Table<Long> counts, byte[] row, long change) {
+        long count = Objects.requireNonNullElse(tx.get(counts, row), 0L) + change;
         if (count == 0) {
-            tx.delete(ReclaimRows.POSTPONED_COUNTS, row);
+            tx.delete(counts, row);
         } else {
-            tx.put(ReclaimRows.POSTPONED_COUNTS, row, count);
+            tx.put(counts, row, count);
         }
+    }
+
+    private static Map<VolumeId, Long> replacedBytes(Reader reader) {
+        Map<VolumeId, Long> bytes = new HashMap<>();
+        try (Rows<Long> rows = reader.scanPrefix(ReclaimRows.REPLACED_BYTES, ReclaimRows.replacedBytes())) {
+            for (; rows.valid(); rows.next()) {
+                bytes.put(ReclaimRows.volume(rows.key()), rows.value());
+            }
+        }
+        return bytes;
     }
 
     public static List<ExtentSlice> postponed(Reader reader, VolumeId volume, @Nullable ExtentId after, int limit) {
@@ -101,7 +124,7 @@ public final class ReclaimQueue {
                 Rows<ExtentSlice> extents = extents(reader, Long.MAX_VALUE);
                 Rows<Boolean> releases = releases(reader, Long.MAX_VALUE)) {
             for (; counts.valid(); counts.next()) {
-                VolumeId volume = ReclaimRows.postponedVolume(counts.key());
+                VolumeId volume = ReclaimRows.volume(counts.key());
                 // The deletions of a remote tier wait for a gateway, and not for a disk.
                 if (!volume.isTier()) {
                     volumes.add(volume);
@@ -145,8 +168,9 @@ public final class ReclaimQueue {
     public static KeptReply findKept(Reader reader, ReclaimQuery.FindKept q, int rowLimit) {
         long now = QueueClock.now(reader);
         long from = Math.max(Math.max(q.markMillis(), q.fromMillis()), head(reader, ReclaimRows.EXTENTS_HEAD));
+        Map<VolumeId, Long> retired = q.onlyReplaced() ? replacedBytes(reader) : Map.of();
         if (from > now) {
-            return new KeptReply(List.of(), from, true);
+            return new KeptReply(List.of(), from, true, retired);
         }
         Set<VolumeId> volumes = Set.copyOf(q.volumes());
         List<ExtentSlice> found = new ArrayList<>();
@@ -157,7 +181,7 @@ public final class ReclaimQueue {
             for (int count = 0; rows.valid(); rows.next(), count++) {
                 long due = ReclaimRows.dueMillis(rows.key());
                 if (found.size() >= q.limit() || (count >= rowLimit && due > last)) {
-                    return new KeptReply(found, Math.min(firstFound, due), false);
+                    return new KeptReply(found, Math.min(firstFound, due), false, retired);
                 }
                 ExtentSlice slice = rows.value();
                 if (volumes.contains(slice.volume())
@@ -168,7 +192,7 @@ public final class ReclaimQueue {
                 last = due;
             }
         }
-        return new KeptReply(found, Math.min(firstFound, now), true);
+        return new KeptReply(found, Math.min(firstFound, now), true, retired);
     }
 
     private static boolean isReplaced(Reader reader, ExtentSlice queued, long markMillis) {

@@ -26,6 +26,9 @@ public final class ReclaimRows {
     /** The number of postponed deletions of each volume that has any. The extents themselves are rows of {@link #DUE_EXTENTS}. */
     public static final Table<Long> POSTPONED_COUNTS = new Table<>(Family.RECLAIM, ScalarRows.NUMBER);
 
+    /** The stored bytes of each volume's replaced runs that wait for their release. */
+    public static final Table<Long> REPLACED_BYTES = new Table<>(Family.RECLAIM, ScalarRows.NUMBER);
+
     /** No release is due before this many milliseconds since 1970; see {@link ReclaimQueue}. */
     public static final byte[] RELEASES_HEAD = Keys.utf8("releases_head");
 
@@ -45,6 +48,7 @@ public final class ReclaimRows {
     private static final byte RELEASES = 2;
     private static final byte POSTPONED = 7;
     private static final byte POSTPONED_COUNT = 8;
+    private static final byte REPLACED = 27;
     private static final byte RETIRED_CONTENT = 1;
     private static final byte UPLOAD_PARTS = 2;
     private static final byte ASSEMBLY_PARTS = 3;
@@ -154,8 +158,20 @@ public final class ReclaimRows {
                 .array();
     }
 
-    /** The volume in a key of {@link #POSTPONED_COUNTS}. */
-    public static VolumeId postponedVolume(byte[] row) {
+    /** The prefix of all rows of {@link #REPLACED_BYTES}. */
+    public static byte[] replacedBytes() {
+        return new byte[] {REPLACED};
+    }
+
+    public static byte[] replacedBytes(VolumeId volume) {
+        return ByteBuffer.allocate(1 + Long.BYTES)
+                .put(REPLACED)
+                .putLong(volume.value())
+                .array();
+    }
+
+    /** The volume in a key of {@link #POSTPONED_COUNTS} or {@link #REPLACED_BYTES}. */
+    public static VolumeId volume(byte[] row) {
         return new VolumeId(ByteBuffer.wrap(row).getLong(1));
     }
 }

@@ -2,7 +2,12 @@ package io.coffer.metaserver.state.content;
 
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.BucketId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.proto.metadata.RowMessages;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +20,19 @@ import org.jspecify.annotations.Nullable;
 public record Retired(@Nullable BucketId bucket, String key, Content content, boolean replaced) {
     public Retired(@Nullable BucketId bucket, String key, Content content) {
         this(bucket, key, content, false);
+    }
+
+    /** The stored bytes of the replaced copies in each volume. Those of a chain are counted when its runs move. */
+    public Map<VolumeId, Long> replacedBytes() {
+        Map<VolumeId, Long> bytes = new LinkedHashMap<>();
+        if (replaced && content instanceof Content.Runs(List<StoredRun> runs)) {
+            for (StoredRun run : runs) {
+                if (run instanceof StoredRun.InExtent(ExtentSlice slice)) {
+                    bytes.merge(slice.volume(), slice.extentLength(), Long::sum);
+                }
+            }
+        }
+        return bytes;
     }
 
     RowMessages.RetiredRow toRow() {

@@ -264,6 +264,7 @@ public final class ContentRules {
             id++;
         }
         tx.put(ContentRows.RETIRED, Keys.number(id), retired);
+        ReclaimQueue.countReplaced(tx, retired, 1);
         ReclaimQueue.add(tx, new ReleaseTask.RetiredContent(id), dueMillis);
     }
 

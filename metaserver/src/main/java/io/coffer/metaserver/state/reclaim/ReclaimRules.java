@@ -154,6 +154,7 @@ public final class ReclaimRules {
                 throw new InvariantViolation("retired content " + id + " is missing");
             }
             tx.delete(ContentRows.RETIRED, Keys.number(id));
+            ReclaimQueue.countReplaced(tx, retired, -1);
             release(retired.content(), retired.replaced());
             return true;
         }
