@@ -339,7 +339,8 @@ final class Client implements AutoCloseable {
         writable(_ -> true).ifPresent(key -> {
             Version version = plainVersion(Content.any(random), "");
             byte[] bytes = version.body().bytes();
-            boolean breaks = bytes.length % 2 == 1;
+            // A replica that arrives during the break is a second writer, and the client would continue its file.
+            boolean breaks = bytes.length % 2 == 1 && !key.isReplicating;
             answers.write(
                     key,
                     new Change().add(key, version),
