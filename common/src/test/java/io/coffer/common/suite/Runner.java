@@ -13,8 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.CancellationToken;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
@@ -187,7 +189,8 @@ public final class Runner implements TestExecutionListener {
             }
             case FAILED -> {
                 failed = true;
-                report.fail(method);
+                report.fail(
+                        method, result.getThrowable().map(Throwable::getMessage).orElse(null));
                 out.printf("FAILED  %s: %s%n", report.name, test.getDisplayName());
                 result.getThrowable().ifPresent(failure -> failure.printStackTrace(out));
             }
@@ -200,7 +203,7 @@ public final class Runner implements TestExecutionListener {
             failed = true;
             failure.printStackTrace(out);
             for (Report report : List.copyOf(written)) {
-                report.fail("(the end of the run)");
+                report.fail("(the end of the run)", failure.getMessage());
                 write(report);
             }
         });
@@ -258,9 +261,14 @@ public final class Runner implements TestExecutionListener {
             cases.append("<testcase classname=\"%s\" name=\"%s\">%s</testcase>\n".formatted(name, method, outcome));
         }
 
-        void fail(String method) {
+        void fail(String method, @Nullable String reason) {
             failed = true;
-            add(method, "<failure/>");
+            String text = Objects.toString(reason, "")
+                    .replaceAll("\\p{Cntrl}", " ")
+                    .replace("&", "&amp;")
+                    .replace("<", "&lt;")
+                    .replace("\"", "&quot;");
+            add(method, "<failure message=\"%s\"/>".formatted(text));
         }
 
         double seconds() {

@@ -37,7 +37,10 @@ final class RunnerTest {
         assertThat(runner.run(List.of(Mixed.class.getName()), ANY)).isFalse();
         assertThat(report(Mixed.class))
                 .content()
-                .contains("name=\"passes\"></", "name=\"isSkipped\"><skipped/>", "name=\"fails\"><failure/>");
+                .contains(
+                        "name=\"passes\"></",
+                        "name=\"isSkipped\"><skipped/>",
+                        "name=\"fails\"><failure message=\"&quot;a&quot; is &lt;b> &amp; c\"/>");
     }
 
     @Test
@@ -60,7 +63,7 @@ final class RunnerTest {
         assertThat(runner.run(List.of(WithoutItsTool.class.getName(), FailingAtItsEnd.class.getName()), ANY))
                 .isFalse();
         assertThat(report(WithoutItsTool.class)).content().contains("<skipped/>");
-        assertThat(report(FailingAtItsEnd.class)).content().contains("<failure/>");
+        assertThat(report(FailingAtItsEnd.class)).content().contains("<failure ");
     }
 
     @Test
@@ -76,7 +79,7 @@ final class RunnerTest {
     @Test
     void aSharedResourceThatFailsAtTheEndFailsEveryClass() {
         assertThat(runner.run(List.of(Sharing.class.getName()), ANY)).isFalse();
-        assertThat(report(Sharing.class)).content().contains("<failure/>");
+        assertThat(report(Sharing.class)).content().contains("<failure ");
     }
 
     private Path report(Class<?> tests) {
@@ -95,7 +98,7 @@ final class RunnerTest {
 
         @Test
         void fails() {
-            throw new AssertionError();
+            throw new AssertionError("\"a\" is\n<b> & c");
         }
     }
 
