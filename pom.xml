@@ -36,61 +36,60 @@
 
     <!-- Libraries that ship -->
     <acme4j.version>4.0.0</acme4j.version>
-    <amqp-client.version>5.38.0</amqp-client.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
-    <caffeine.version>3.2.3</caffeine.version>
-    <errorprone-annotations.version>2.52.0</errorprone-annotations.version>
-    <grpc.version>1.85.1</grpc.version>
-    <gson.version>2.14.0</gson.version>
+    <amqp-client.version>5.39.0</amqp-client.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <caffeine.version>3.3.1</caffeine.version>
+    <errorprone-annotations.version>2.54.0</errorprone-annotations.version>
+    <grpc.version>1.86.0</grpc.version>
+    <gson.version>2.15.0</gson.version>
     <nimbus-jose.version>10.11.1</nimbus-jose.version>
     <unboundid.version>7.0.7</unboundid.version>
-    <minio-client.version>8.5.2</minio-client.version>
-    <kotlin.version>1.6.20</kotlin.version>
+    <!-- The newest whose SFTP client, which the tests use, is on Central. -->
     <sshd.version>2.20.1</sshd.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <jakarta-mail.version>2.1.5</jakarta-mail.version>
     <hash4j.version>0.31.0</hash4j.version>
     <hivemq-client.version>1.4.2</hivemq-client.version>
     <guava.version>33.8.0-jre</guava.version>
-    <!-- The newest whose XML module is on Central. -->
-    <jackson.version>3.2.2</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
     <jnats.version>2.26.4</jnats.version>
     <jspecify.version>1.0.1</jspecify.version>
     <kafka.version>4.4.0</kafka.version>
-    <logback.version>1.6.6</logback.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <!-- The newest whose native libraries are on Central. -->
-    <netty.version>4.2.18.Final</netty.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <logback.version>1.6.10</logback.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <picocli.version>4.7.7</picocli.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
+    <!-- The newest. Its own copy of Netty is older than ours, and only the nodes of a cluster talk to it. -->
     <ratis-thirdparty.version>1.1.0</ratis-thirdparty.version>
     <reactive-streams.version>1.0.4</reactive-streams.version>
+    <!-- That of the last release, whose members must open the files of a newer leader during a rolling upgrade. -->
     <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <zstd-jni.version>1.6.0-1</zstd-jni.version>
+    <zstd-jni.version>1.6.0-3</zstd-jni.version>
 
     <!-- Libraries for tests -->
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <aws-sdk-v1.version>1.12.797</aws-sdk-v1.version>
     <!-- The newest whose modules are all on Central. docs/internals/extending.md has the steps of an update. -->
     <aws-sdk-v2.version>2.59.7</aws-sdk-v2.version>
     <jmh.version>1.37</jmh.version>
+    <!-- The versions that CloudStack's MinIO provider uses, because the tests stand for it. -->
+    <kotlin.version>1.6.20</kotlin.version>
+    <minio-client.version>8.5.2</minio-client.version>
     <junit.version>6.1.3</junit.version>
     <!-- Its driver-bundle also supplies the Node.js that builds the console. Change node.version with it. -->
     <playwright.version>1.64.0</playwright.version>
     <testcontainers.version>2.0.5</testcontainers.version>
 
     <!-- Tools -->
-    <!-- Newer ones depend on org.safere:safere, which is not on Central. -->
-    <errorprone.version>2.50.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <!-- The newest whose executables are on Central; its stubs run on any newer gRPC. -->
-    <protoc-gen-grpc.version>1.83.0</protoc-gen-grpc.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <!-- Exactly the version in Playwright's driver-bundle; any other would be fetched from Node's own site. -->
     <node.version>v24.22.1</node.version>
     <npm.version>11.21.3</npm.version>
@@ -115,7 +114,7 @@
     <surefire-plugin.version>3.6.1</surefire-plugin.version>
 
     <!-- Error Prone: every warning is an error; these checks are off because they cost more than they find here. -->
-    <errorprone.flags>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:AssignmentExpression:OFF -Xep:EqualsGetClass:OFF -Xep:ImmutableEnumChecker:OFF -Xep:JavaTimeDefaultTimeZone:OFF -Xep:StringSplitter:OFF -Xep:InvalidParam:OFF -Xep:InvalidLink:OFF -Xep:InvalidInlineTag:OFF -Xep:InvalidBlockTag:OFF -Xep:EmptyBlockTag:OFF -Xep:UnescapedEntity:OFF -Xep:EscapedEntity:OFF -Xep:AlmostJavadoc:OFF -Xep:NotJavadoc:OFF -Xep:UnrecognisedJavadocTag:OFF -Xep:LongDoubleConversion:OFF -Xep:SameNameButDifferent:OFF -Xep:ThreadPriorityCheck:OFF -Xep:UnnecessaryParentheses:OFF -Xep:TypeParameterUnusedInFormals:OFF -Xep:NonApiType:OFF -Xep:AddressSelection:OFF -Xep:PreferInstanceofOverGetKind:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:OperatorPrecedence:OFF -Xep:EffectivelyPrivate:OFF -Xep:ClassInitializationDeadlock:OFF -Xep:VoidUsed:OFF -Xep:StringConcatToTextBlock:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.coffer -XepOpt:NullAway:UnannotatedSubPackages=io.coffer.proto -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true</errorprone.flags>
+    <errorprone.flags>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:RefactorSwitch:OFF -Xep:IfChainToSwitch:OFF -Xep:AssignmentExpression:OFF -Xep:EqualsGetClass:OFF -Xep:ImmutableEnumChecker:OFF -Xep:JavaTimeDefaultTimeZone:OFF -Xep:StringSplitter:OFF -Xep:InvalidParam:OFF -Xep:InvalidLink:OFF -Xep:InvalidInlineTag:OFF -Xep:InvalidBlockTag:OFF -Xep:EmptyBlockTag:OFF -Xep:UnescapedEntity:OFF -Xep:EscapedEntity:OFF -Xep:AlmostJavadoc:OFF -Xep:NotJavadoc:OFF -Xep:UnrecognisedJavadocTag:OFF -Xep:LongDoubleConversion:OFF -Xep:SameNameButDifferent:OFF -Xep:ThreadPriorityCheck:OFF -Xep:UnnecessaryParentheses:OFF -Xep:TypeParameterUnusedInFormals:OFF -Xep:NonApiType:OFF -Xep:AddressSelection:OFF -Xep:PreferInstanceofOverGetKind:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:OperatorPrecedence:OFF -Xep:EffectivelyPrivate:OFF -Xep:ClassInitializationDeadlock:OFF -Xep:VoidUsed:OFF -Xep:StringConcatToTextBlock:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.coffer -XepOpt:NullAway:UnannotatedSubPackages=io.coffer.proto -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true</errorprone.flags>
     <!-- In tests only what Error Prone is sure of. -->
     <errorprone.test.flags>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -XepCompilingTestOnlyCode -XepDisableAllWarnings</errorprone.test.flags>
 

@@ -52,7 +52,7 @@
             <plugin kind="binary-maven">
               <groupId>io.grpc</groupId>
               <artifactId>protoc-gen-grpc-java</artifactId>
-              <version>${protoc-gen-grpc.version}</version>
+              <version>${grpc.version}</version>
               <options>@generated=omit</options>
             </plugin>
           </plugins>

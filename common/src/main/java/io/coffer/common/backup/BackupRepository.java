@@ -191,7 +191,7 @@ public final class BackupRepository {
                 marked.add(backup.id());
             }
         }
-        return marked;
+        return Set.copyOf(marked);
     }
 
     /** @throws BackupException if there is no such backup, or it is damaged or of a newer release */

@@ -48,7 +48,7 @@ public final class VersionObstacles {
                         obstacles.add(name + " knows version " + versions + " alone");
                     }
                 });
-        return obstacles;
+        return List.copyOf(obstacles);
     }
 
     private static boolean isAwayDataserver(Node node) {

@@ -83,7 +83,7 @@ final class CheckpointInbox {
         begin(
                 offer.getRequestId(),
                 missing.stream().mapToLong(FileChunkProto::getTotalSize).sum());
-        return missing;
+        return List.copyOf(missing);
     }
 
     /** Ratis names files relative to the group's directory, and stores them relative to that of the checkpoints. */

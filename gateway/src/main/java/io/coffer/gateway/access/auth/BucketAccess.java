@@ -67,7 +67,7 @@ public final class BucketAccess {
             }
         }
         if (!usable.isEmpty()) {
-            return usable;
+            return List.copyOf(usable);
         }
         for (String prefix : named) {
             Target object = new Target.ObjectTarget(bucket.name(), prefix + ANY_NAME);
@@ -75,7 +75,7 @@ public final class BucketAccess {
                 usable.add(prefix);
             }
         }
-        return usable;
+        return List.copyOf(usable);
     }
 
     private boolean allows(Request request, String action, Target target, @Nullable Bucket bucket)

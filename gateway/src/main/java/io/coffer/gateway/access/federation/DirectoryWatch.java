@@ -120,7 +120,7 @@ final class DirectoryWatch {
         }
         if (gone.size() < MANY || gone.size() * 2 <= all) {
             manyGoneSince = null;
-            return gone;
+            return List.copyOf(gone);
         }
         Instant now = clock.instant();
         Instant since = manyGoneSince == null || manyGoneSince.isAfter(now) ? now : manyGoneSince;
@@ -133,7 +133,7 @@ final class DirectoryWatch {
                     since.plus(GRACE));
             return List.of();
         }
-        return gone;
+        return List.copyOf(gone);
     }
 
     /** Binds the enabled users whose entries were replaced to the new ones, and returns them. */

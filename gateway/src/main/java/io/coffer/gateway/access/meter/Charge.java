@@ -171,7 +171,7 @@ public final class Charge {
                 found.add(throttle);
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     static int sliceBytes(List<Throttle> throttles, int wanted) {

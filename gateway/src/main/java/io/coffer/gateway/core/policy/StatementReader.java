@@ -179,7 +179,7 @@ final class StatementReader {
                 principals.add(federated ? PrincipalName.federated(text) : PrincipalName.parse(type.getKey(), text));
             }
         }
-        return principals;
+        return List.copyOf(principals);
     }
 
     private List<ResourcePattern> resources(Json json) throws RequestException {
@@ -267,7 +267,7 @@ final class StatementReader {
         for (Json item : items) {
             texts.add(text(item));
         }
-        return texts;
+        return List.copyOf(texts);
     }
 
     /** The values of a condition, which may be written as what they are. */
@@ -279,7 +279,7 @@ final class StatementReader {
         for (Json item : items) {
             scalars.add(scalar(item));
         }
-        return scalars;
+        return List.copyOf(scalars);
     }
 
     private static String scalar(Json json) throws RequestException {

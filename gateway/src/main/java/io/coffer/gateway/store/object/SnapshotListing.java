@@ -118,7 +118,7 @@ public final class SnapshotListing implements AutoCloseable {
             reroutes = 0;
             afterVersion = null;
         }
-        return versions;
+        return List.copyOf(versions);
     }
 
     /** The map names the preferred leader first, so the members are asked from the last one on. */

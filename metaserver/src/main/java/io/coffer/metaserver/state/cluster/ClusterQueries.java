@@ -75,7 +75,7 @@ public final class ClusterQueries {
             Long count = reader.get(ClusterRows.SLOT_SETBACKS, ClusterRows.slotSetbacks(volume.id(), index));
             setbacks.add(count == null ? 0 : count);
         }
-        return setbacks;
+        return List.copyOf(setbacks);
     }
 
     private static Reply document(Reader reader, ClusterQuery.GetDocument q) throws RefusedException {

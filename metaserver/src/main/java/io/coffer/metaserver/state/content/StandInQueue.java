@@ -107,6 +107,6 @@ public final class StandInQueue {
                 }
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 }

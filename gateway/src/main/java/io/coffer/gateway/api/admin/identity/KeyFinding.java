@@ -58,6 +58,6 @@ enum KeyFinding {
                         .anyMatch(action -> may.test(action, anybody) || may.test(action, who.arn()))) {
             findings.add(GRANTS_RIGHTS);
         }
-        return findings;
+        return List.copyOf(findings);
     }
 }
