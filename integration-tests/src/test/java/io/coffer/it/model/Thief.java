@@ -139,8 +139,13 @@ final class Thief {
         }
     }
 
+    /** A bucket is closed during its forced deletion, and opens again with its locked versions. */
     private void deleteBuckets() {
         scene.model.bucketsAt(store).forEach(bucket -> attempt("DELETE", "/" + bucket.name + "?force_delete=true", ""));
+        Waits.until(
+                "the forced deletions have ended",
+                () -> store.list("purges").stream()
+                        .noneMatch(purge -> purge.path("state").asString().equals("RUNNING")));
     }
 
     private void suspendVersioning() {
