@@ -225,7 +225,7 @@ public final class OperationCatalog {
         extend(
                 new ForceDeleteBucket(buckets, parts.buckets()),
                 "Kontenum, Wasabi: deletes a bucket with its contents, except for locked versions; returns 204 when it is gone, or 202 while the"
-                        + " deletion continues in the background; needs `s3:ForceDeleteBucket` as well");
+                        + " deletion continues in the background, during which even its locked versions cannot be read; needs `s3:ForceDeleteBucket` as well");
 
         extend(
                 new ListenBucketNotification(buckets, parts.watches()),
