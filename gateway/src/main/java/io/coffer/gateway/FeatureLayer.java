@@ -171,6 +171,7 @@ final class FeatureLayer {
                 store.documents,
                 parts.sealer().sealer(),
                 parts.outbound(),
+                access.shares,
                 clock,
                 parts.secrets()));
         pairs = new Pairs(new Pairs.Parts(

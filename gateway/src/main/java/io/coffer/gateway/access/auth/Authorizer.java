@@ -6,7 +6,7 @@ import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Permit;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
-import io.coffer.gateway.access.share.PolicyMemory;
+import io.coffer.gateway.access.share.Lease;
 import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.core.acl.AclMode;
 import io.coffer.gateway.core.error.RequestError;
@@ -141,7 +141,7 @@ public final class Authorizer implements AccessCheck {
         }
         BucketPermissions rules = new BucketPermissions(cluster, request, bucket, owner, policy, facts);
         Resource resource = Resource.InS3.of(bucket, request.key(), identity.tenant());
-        try (PolicyMemory.Lease _ = shares.policies().hold(identity, bucket, policy)) {
+        try (Lease _ = shares.policies().hold(identity, bucket, policy)) {
             Decision decision = evaluate(request, resource, facts, rules);
             if (decision instanceof Decision.Refused && facts.encryption().adoptUpload()) {
                 decision = evaluate(request, resource, facts, rules);

@@ -45,6 +45,9 @@ public final class MeteredExchange implements DelegatingExchange, AutoCloseable 
         if (document.hasRemaining()) {
             charge.sent(document.remaining());
         }
+        if (document.remaining() > SHORT_BODY_BYTES) {
+            charge.endTurn();
+        }
         exchange.respond(head, document);
     }
 

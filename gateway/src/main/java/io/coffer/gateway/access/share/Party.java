@@ -36,7 +36,7 @@ public record Party(String group, String member) {
         return of(account.id(), account.tenant());
     }
 
-    static Party of(AccountId account, String tenant) {
+    public static Party of(AccountId account, String tenant) {
         return new Party(group(account, tenant), tenant.isEmpty() ? "" : account.value());
     }
 

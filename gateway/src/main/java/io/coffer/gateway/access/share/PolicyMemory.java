@@ -33,15 +33,6 @@ public final class PolicyMemory implements Measured {
     /** Guarded by this. */
     private final Map<Party, PolicyCounts> held = new HashMap<>();
 
-    /** The memory of one request's sender. Close it once. */
-    @FunctionalInterface
-    public interface Lease extends AutoCloseable {
-        Lease NONE = () -> {};
-
-        @Override
-        void close();
-    }
-
     PolicyMemory(long bytes) {
         this.memory = new SharedBytes("memory for policies", bytes);
     }

@@ -35,6 +35,13 @@ public final class RequestPlaces implements Measured {
     @FunctionalInterface
     public interface Owners {
         String tenantOf(AccountId owner) throws RequestException;
+
+        /** An anonymous request counts for the tenant of its bucket. */
+        default Party partyOf(Identity sender, @Nullable Bucket bucket) throws RequestException {
+            return bucket == null || sender instanceof Identity.Signed
+                    ? Party.of(sender)
+                    : Party.visitorsOf(bucket.owner(), tenantOf(bucket.owner()));
+        }
     }
 
     /** Places with a reserve of a quarter. */
@@ -62,9 +69,7 @@ public final class RequestPlaces implements Measured {
         if (common.tryAcquire()) {
             return common::release;
         }
-        Party party = bucket == null || sender instanceof Identity.Signed
-                ? Party.of(sender)
-                : Party.visitorsOf(bucket.owner(), owners.tenantOf(bucket.owner()));
+        Party party = owners.partyOf(sender, bucket);
         try {
             reserve.take(party, 1);
         } catch (RequestException e) {

@@ -5,6 +5,7 @@ import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A part of the heap, or another amount that is divided. A group gets no more once it holds three times the rest, and one of its members no more once it holds twice the rest,
@@ -25,7 +26,7 @@ public final class SharedBytes implements Measured {
     private long left;
 
     /** @param use for the reason of a refusal */
-    SharedBytes(String use, long capacity) {
+    public SharedBytes(String use, long capacity) {
         this.use = use;
         this.left = capacity;
         metrics.gauge("coffer.request.memory.bytes", "Heap held by requests in progress", () -> capacity - left());
@@ -35,14 +36,27 @@ public final class SharedBytes implements Measured {
 
     /** SlowDown if the party has its share. */
     synchronized void take(Party party, long bytes) throws RequestException {
-        long rest = left - bytes;
-        if (held.ofGroup(party) + bytes > GROUP_TO_REST * rest
-                || !party.member().isEmpty() && held.ofMember(party) + bytes > MEMBER_TO_REST * rest) {
+        if (!fits(party, bytes)) {
             refused.increment();
             throw new RequestException(RequestError.SLOW_DOWN)
                     .because("the sender's requests take its whole share of the " + use);
         }
         count(party, bytes);
+    }
+
+    /** Takes memory that the party can do without. Returns null if it has its share. */
+    public synchronized @Nullable Lease tryHold(Party party, long bytes) {
+        if (!fits(party, bytes)) {
+            return null;
+        }
+        count(party, bytes);
+        return () -> giveBack(party, bytes);
+    }
+
+    private boolean fits(Party party, long bytes) {
+        long rest = left - bytes;
+        return held.ofGroup(party) + bytes <= GROUP_TO_REST * rest
+                && (party.member().isEmpty() || held.ofMember(party) + bytes <= MEMBER_TO_REST * rest);
     }
 
     synchronized void giveBack(Party party, long bytes) {

@@ -2,6 +2,7 @@ package io.coffer.gateway.access.share;
 
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.unit.MemoryBudget;
 import io.coffer.gateway.core.http.BodyTransfer;
 import io.coffer.gateway.core.http.HttpLimits;
 import java.time.Duration;
@@ -15,11 +16,15 @@ import java.time.Duration;
  * @param bodyKeys derivations of keys for MinIO's admin protocol; each takes 64 MiB and a core
  * @param simulations of policies
  * @param decisions slices of the costly decisions about S3 requests. A request holds its place while it rests, and not while it works
+ * @param listings whose pages are being read and written as documents. The turn ends before the answer is sent
+ * @param webhooks the deliveries of buckets to the event targets of accounts; each has a page of events and up to eight connections
+ * @param answers long documents of all protocols that clients have not taken yet
  * @param documents of S3 requests
  * @param callBodies the bodies of calls and logins
  * @param callUploads calls and logins whose bodies are still arriving
  * @param callDownloads objects that the admin interface sends
  * @param connections requests of all protocols whose sender is known. The limits of single kinds add up to more than a listener has
+ * @param owners tells the tenants for which visitors and background work count
  */
 public record Shares(
         Turns calls,
@@ -28,12 +33,16 @@ public record Shares(
         Turns bodyKeys,
         Turns simulations,
         Turns decisions,
+        Turns listings,
+        Turns webhooks,
         PolicyMemory policies,
+        AnswerMemory answers,
         DocumentMemory documents,
         DocumentMemory callBodies,
         UploadPlaces callUploads,
         RequestPlaces callDownloads,
-        RequestPlaces connections)
+        RequestPlaces connections,
+        RequestPlaces.Owners owners)
         implements Measured {
     private static final int WAITING = 1024;
 
@@ -56,6 +65,11 @@ public record Shares(
     /** A call that waits for its client keeps its connection, too. */
     private static final int CALL_TRANSFERS = 256;
 
+    private static final int LISTINGS = (int) Math.max(8, MemoryBudget.PROCESS.buffers(64));
+
+    /** A third of these is more than one target takes, so a silent webhook does not stop the others of its tenant. */
+    private static final int WEBHOOKS = (int) Math.max(24, MemoryBudget.PROCESS.buffers(96));
+
     /** For the default number of connections, and without tenants of visitors. */
     public static Shares standard() {
         return of(HttpLimits.DEFAULT.maxConnections(), _ -> "");
@@ -69,12 +83,16 @@ public record Shares(
                 new Turns("sealed bodies", new Turns.Limits(1, 1, WAITING, INNER_PATIENCE)),
                 new Turns("simulations", new Turns.Limits(2, 1, WAITING, INNER_PATIENCE)),
                 new Turns("costly decisions", new Turns.Limits(2, 1, WAITING_REQUESTS, INNER_PATIENCE)),
+                new Turns("listings", new Turns.Limits(LISTINGS, LISTINGS / 2, WAITING, PATIENCE)),
+                new Turns("deliveries to webhooks", new Turns.Limits(WEBHOOKS, WEBHOOKS / 3, WAITING, PATIENCE)),
                 PolicyMemory.ofHeap(),
+                AnswerMemory.ofHeap(),
                 DocumentMemory.ofHeap(),
                 new DocumentMemory(CALL_BODY_BYTES),
                 new UploadPlaces(CALL_TRANSFERS),
                 new RequestPlaces(CALL_TRANSFERS, owners),
-                new RequestPlaces(connections, RESERVED_QUARTERS_OF_CONNECTIONS, owners));
+                new RequestPlaces(connections, RESERVED_QUARTERS_OF_CONNECTIONS, owners),
+                owners);
     }
 
     /** For a call that has just come. */
@@ -91,6 +109,9 @@ public record Shares(
         metrics.include(bodyKeys, "queue", "body_keys");
         metrics.include(simulations, "queue", "simulations");
         metrics.include(decisions, "queue", "decisions");
+        metrics.include(listings, "queue", "listings");
+        metrics.include(webhooks, "queue", "webhooks");
+        metrics.include(answers, "use", "answers");
         metrics.include(policies, "use", "policies");
         metrics.include(documents, "use", "documents");
         metrics.include(callBodies, "use", "call_bodies");

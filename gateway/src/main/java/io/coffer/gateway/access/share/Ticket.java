@@ -3,7 +3,10 @@ package io.coffer.gateway.access.share;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.BodyTransfer;
+import io.coffer.gateway.core.json.JsonReader;
 import io.coffer.gateway.core.sender.Identity;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +20,9 @@ public final class Ticket implements AutoCloseable {
     private boolean receiving;
     private RequestPlaces.Place download = RequestPlaces.Place.NONE;
     private RequestPlaces.Place connection = RequestPlaces.Place.NONE;
-    private PolicyMemory.Lease policies = PolicyMemory.Lease.NONE;
+    private Lease policies = Lease.NONE;
+    private Lease answer = Lease.NONE;
+    private @Nullable Identity named;
     private DocumentMemory.@Nullable Share body;
     private Turns.@Nullable Turn turn;
 
@@ -28,6 +33,7 @@ public final class Ticket implements AutoCloseable {
 
     /** Names the sender, whose connection and policies count from now on. Call it at most once. SlowDown if it has its whole share of either. */
     public void sentBy(Identity sender) throws RequestException {
+        named = sender;
         if (!isOperator(sender)) {
             connection = shares.connections().take(sender, null);
             policies = shares.policies().hold(sender);
@@ -74,6 +80,29 @@ public final class Ticket implements AutoCloseable {
         body.take(bytes);
     }
 
+    /** Counts the tree of a JSON body before it is built, because it can take many times the body's bytes. SlowDown if there is no memory for it. */
+    public void expectTree(Identity sender, byte[] json) throws RequestException {
+        if (!isOperator(sender)) {
+            expectTree(Party.of(sender), json);
+        }
+    }
+
+    /** The same for a body that comes before its sender is known. */
+    public void expectTree(Party party, byte[] json) throws RequestException {
+        received(party, JsonReader.tokens(json) * JsonReader.TOKEN_BYTES);
+    }
+
+    /**
+     * Counts the answer until the ticket is closed. Call it at most once. SlowDown if there is no memory for it.
+     *
+     * @param client counts if the sender was not named
+     */
+    public void answerWith(ByteBuffer document, InetAddress client) throws RequestException {
+        if (named == null || !isOperator(named)) {
+            answer = shares.answers().hold(named == null ? Party.at(client, "") : Party.of(named), document.capacity());
+        }
+    }
+
     /** SlowDown if the turn does not come. */
     public void awaitTurn(Identity sender) throws RequestException {
         endTurn();
@@ -108,12 +137,14 @@ public final class Ticket implements AutoCloseable {
     @Override
     public void close() {
         endTurn();
+        answer.close();
+        answer = Lease.NONE;
         download.close();
         download = RequestPlaces.Place.NONE;
         connection.close();
         connection = RequestPlaces.Place.NONE;
         policies.close();
-        policies = PolicyMemory.Lease.NONE;
+        policies = Lease.NONE;
         if (body != null) {
             body.close();
         }

@@ -120,6 +120,7 @@ public final class AdminService implements ExchangeHandler {
         Answer answer;
         try {
             answer = answer(exchange, requestId, audit, ticket);
+            ticket.answerWith(answer.body(), exchange.peer().address().getAddress());
         } catch (AdminException | RequestException | RefusedException | IOException | RuntimeException e) {
             AdminException refusal = refusal(e);
             audit.refused(refusal, e);
@@ -270,6 +271,11 @@ public final class AdminService implements ExchangeHandler {
             piece.get(bytes);
             all.write(bytes);
         }
-        return all.toString(StandardCharsets.UTF_8);
+        String text = all.toString(StandardCharsets.UTF_8);
+        if (!text.isEmpty()) {
+            // The reader gets the text, in which malformed bytes are replaced.
+            ticket.expectTree(sender, text.getBytes(StandardCharsets.UTF_8));
+        }
+        return text;
     }
 }

@@ -16,7 +16,7 @@ final class ResponsePipe implements ResponseSink {
     /** A reader that pauses for longer loses the response, so that it does not hold the gateway's buffers. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private static final int PIECE_BYTES = 128 << 10;
+    private static final int PIECE_BYTES = 64 << 10;
 
     /** The only empty piece. It ends the body, whether that is complete or not. */
     private static final byte[] END = new byte[0];

@@ -6,7 +6,6 @@ import io.coffer.gateway.api.files.FileException.Reason;
 import io.coffer.gateway.core.header.Keys;
 import io.coffer.gateway.core.header.UriEncoding;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -40,6 +39,7 @@ public record Folders(S3Client s3, String bucket) {
     public static final String EMPTY_MD5 = "1B2M2Y8AsgTpgAmY7PhCfg==";
 
     private static final int CONCURRENT_RENAMES = 16;
+    private static final int RENAMED_PAGE = 8 * CONCURRENT_RENAMES;
 
     /**
      * A part of a folder's entries.
@@ -170,11 +170,11 @@ public record Folders(S3Client s3, String bucket) {
             if (prefixOf(to).startsWith(prefixOf(from))) {
                 throw new FileException(Reason.INVALID_NAME, "A folder cannot be moved into itself.");
             }
-            List<String> keys = keysIn(from);
+            forKeysIn(from, keys -> requireShortEnough(keys, from, to));
             if (target != null) {
                 removeFolder(to);
             }
-            renameAll(keys, from, to);
+            forKeysIn(from, keys -> renameAll(keys, from, to));
         } else if (target != null && target.folder()) {
             throw isFolder();
         } else {
@@ -182,21 +182,36 @@ public record Folders(S3Client s3, String bucket) {
         }
     }
 
-    private List<String> keysIn(String folder) throws FileException {
-        List<String> keys = new ArrayList<>();
+    /** Takes a part of a folder's keys. */
+    private interface Keyed {
+        void take(List<String> keys) throws FileException;
+    }
+
+    /** Holds only one short page at a time, because every session of a server may be renaming a folder. */
+    private void forKeysIn(String folder, Keyed taker) throws FileException {
+        int count = 0;
         String token = null;
         do {
-            ListObjectsV2Response page = list(under(folder).delimiter(null).continuationToken(token));
-            page.contents().forEach(object -> keys.add(object.key()));
-            if (keys.size() > MAX_RENAMED_KEYS) {
+            ListObjectsV2Response page =
+                    list(under(folder).delimiter(null).maxKeys(RENAMED_PAGE).continuationToken(token));
+            count += page.contents().size();
+            if (count > MAX_RENAMED_KEYS) {
                 throw new FileException(
                         Reason.UNSUPPORTED,
                         "A folder with more than " + MAX_RENAMED_KEYS
                                 + " files cannot be renamed. Move its files in parts.");
             }
+            taker.take(page.contents().stream().map(S3Object::key).toList());
             token = page.nextContinuationToken();
         } while (token != null);
-        return keys;
+    }
+
+    private static void requireShortEnough(List<String> keys, String from, String to) throws FileException {
+        for (String key : keys) {
+            if ((to + key.substring(from.length())).getBytes(StandardCharsets.UTF_8).length > Keys.MAX_BYTES) {
+                throw new FileException(Reason.INVALID_NAME, "The new path of a file in the folder would be too long.");
+            }
+        }
     }
 
     private void renameAll(List<String> keys, String from, String to) throws FileException {
@@ -212,11 +227,6 @@ public record Folders(S3Client s3, String bucket) {
                 }
             }
         };
-        for (String key : keys) {
-            if ((to + key.substring(from.length())).getBytes(StandardCharsets.UTF_8).length > Keys.MAX_BYTES) {
-                throw new FileException(Reason.INVALID_NAME, "The new path of a file in the folder would be too long.");
-            }
-        }
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<CompletableFuture<Void>> workers = Stream.generate(() -> CompletableFuture.runAsync(worker, threads))
                     .limit(CONCURRENT_RENAMES)

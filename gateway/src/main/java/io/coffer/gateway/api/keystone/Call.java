@@ -47,7 +47,7 @@ record Call(
     /** The call gives up its turn, so that a slow client holds no place in a queue. */
     Fields body() throws KeystoneException, RequestException, IOException {
         ticket.expectBody(client(""));
-        return Fields.read(exchange.body());
+        return Fields.read(exchange.body(), ticket, client(""));
     }
 
     /** @param claimed the name that the client gives for itself */

@@ -1,5 +1,8 @@
 package io.coffer.gateway.api.keystone;
 
+import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.access.share.Ticket;
+import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.RequestBody;
 import io.coffer.gateway.core.json.Json;
 import io.coffer.gateway.core.json.JsonException;
@@ -19,7 +22,8 @@ record Fields(String name, Map<String, Json> members) {
     private static final int MAX_BODY_BYTES = 16 << 10;
 
     /** Reads a body as JSON whatever its Content-Type says, because curl calls everything a form. */
-    static Fields read(RequestBody body) throws KeystoneException, IOException {
+    static Fields read(RequestBody body, Ticket ticket, Party client)
+            throws KeystoneException, RequestException, IOException {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
             if (all.size() + piece.remaining() > MAX_BODY_BYTES) {
@@ -29,8 +33,9 @@ record Fields(String name, Map<String, Json> members) {
             piece.get(bytes);
             all.writeBytes(bytes);
         }
+        String text = all.toString(StandardCharsets.UTF_8);
+        ticket.expectTree(client, text.getBytes(StandardCharsets.UTF_8));
         try {
-            String text = all.toString(StandardCharsets.UTF_8);
             if (JsonReader.read(text.startsWith("\uFEFF") ? text.substring(1) : text) instanceof Json.Members object) {
                 return new Fields("request body", object.members());
             }

@@ -55,7 +55,7 @@ final class CallBody {
     }
 
     Fields fields() throws MinioException, RequestException, IOException {
-        return new Fields(read());
+        return fieldsOf(read());
     }
 
     Fields unseal() throws MinioException, RequestException, IOException {
@@ -64,9 +64,14 @@ final class CallBody {
                 .run(() -> BodyKey.of(sealed, secret))
                 .orElseThrow(() -> MinioException.badBody("it is not sealed"));
         key = derived;
-        return new Fields(derived.open(sealed)
+        return fieldsOf(derived.open(sealed)
                 .orElseThrow(
                         () -> MinioException.badBody("it is not sealed with the secret key that signed the call")));
+    }
+
+    private Fields fieldsOf(byte[] json) throws MinioException, RequestException {
+        ticket.expectTree(sender, json);
+        return new Fields(json);
     }
 
     /** Without a sealed request the answer is sealed with Argon2 and AES, the only algorithm that every client library knows. */

@@ -99,12 +99,15 @@ public final class MinioAdmin implements ExchangeHandler {
     @Override
     public void handle(Exchange exchange) {
         String id = parts.ids().nextId();
-        try (Work.Scope scope = new Work(id).enter()) {
-            send(exchange, answer(exchange, id), id);
+        try (Work.Scope scope = new Work(id).enter();
+                Ticket ticket = parts.identities().shares().ticket(exchange.transfer())) {
+            Answer answer = answer(exchange, id, ticket);
+            ticket.endTurn();
+            send(exchange, answer, id);
         }
     }
 
-    private Answer answer(Exchange exchange, String id) {
+    private Answer answer(Exchange exchange, String id, Ticket ticket) {
         RequestHead head = exchange.head();
         AuditEvent.Builder event = AuditEvent.begin(
                         AuditEvent.Api.MINIO,
@@ -122,7 +125,7 @@ public final class MinioAdmin implements ExchangeHandler {
             if (!route.changes()) {
                 event.changesNothing();
             }
-            Answer answer = run(route, exchange, id, event.operation(route.name()));
+            Answer answer = run(route, exchange, id, event.operation(route.name()), ticket);
             if (route.changes()) {
                 parts.audit().record(event.succeeded(answer.status()));
             }
@@ -151,7 +154,7 @@ public final class MinioAdmin implements ExchangeHandler {
                         .toString());
     }
 
-    private Answer run(MinioRoute route, Exchange exchange, String id, AuditEvent.Builder event)
+    private Answer run(MinioRoute route, Exchange exchange, String id, AuditEvent.Builder event, Ticket ticket)
             throws MinioException, RequestException, RefusedException, IOException {
         RequestHead head = exchange.head();
         long now = parts.clock().millis();
@@ -162,18 +165,18 @@ public final class MinioAdmin implements ExchangeHandler {
         event.by(request.identity());
         Caller caller = parts.identities().caller(request, "minio");
         Shares shares = parts.identities().shares();
-        try (Ticket ticket = shares.ticket(exchange.transfer())) {
-            ticket.sentBy(caller.identity());
-            CallBody body = new CallBody(
-                    ObjectBodies.open(exchange.body(), authentication.payload(), head.headers()),
-                    caller.identity(),
-                    ticket,
-                    authenticator.secretOf(request),
-                    new Derivations(shares.bodyKeys(), Party.of(caller.account())),
-                    parts.secrets());
-            ticket.awaitTurn(caller.identity());
-            return route.work().run(new Call(request, caller, parts.identities(), body, event));
-        }
+        ticket.sentBy(caller.identity());
+        CallBody body = new CallBody(
+                ObjectBodies.open(exchange.body(), authentication.payload(), head.headers()),
+                caller.identity(),
+                ticket,
+                authenticator.secretOf(request),
+                new Derivations(shares.bodyKeys(), Party.of(caller.account())),
+                parts.secrets());
+        ticket.awaitTurn(caller.identity());
+        Answer answer = route.work().run(new Call(request, caller, parts.identities(), body, event));
+        ticket.answerWith(answer.body(), exchange.peer().address().getAddress());
+        return answer;
     }
 
     private static void send(Exchange exchange, Answer answer, String id) {

@@ -6,15 +6,18 @@ import io.coffer.gateway.access.meter.Charge;
 import io.coffer.gateway.access.meter.MeteredExchange;
 import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.access.share.DocumentMemory;
+import io.coffer.gateway.access.share.Lease;
 import io.coffer.gateway.access.share.Party;
-import io.coffer.gateway.access.share.PolicyMemory;
 import io.coffer.gateway.access.share.RequestPlaces;
 import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.access.share.UploadPlaces;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.BodyTransfer;
+import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.sender.Identity;
+import java.nio.ByteBuffer;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
@@ -82,7 +85,8 @@ final class Admission {
         private @Nullable Bucket bucket;
 
         private DocumentMemory.@Nullable Share memory;
-        private PolicyMemory.Lease ofSender = PolicyMemory.Lease.NONE;
+        private @Nullable Lease answer;
+        private Lease ofSender = Lease.NONE;
 
         private Place(MeteredExchange exchange) {
             this.body = exchange.transfer();
@@ -100,7 +104,7 @@ final class Admission {
 
         /** The request keeps the policies of its sender in memory from now on. */
         void sentBy(Identity sender) throws RequestException {
-            PolicyMemory.Lease before = ofSender;
+            Lease before = ofSender;
             ofSender = shares.policies().hold(sender);
             before.close();
             this.sender = sender;
@@ -174,6 +178,28 @@ final class Admission {
             share = next;
         }
 
+        /** Waits for a turn to make a listing. */
+        Turns.Turn list() throws RequestException {
+            return shares.listings().enter(shares.owners().partyOf(sender, bucket));
+        }
+
+        /** Takes the memory for the answer of a write, which cannot be refused once it has taken effect. */
+        void expectAnswer(int bytes) throws RequestException {
+            if (answer == null) {
+                answer = shares.answers().hold(shares.owners().partyOf(sender, bucket), bytes);
+            }
+        }
+
+        /** The request's client takes a document. A long one gives up the request's slot, and a read is refused if there is no memory for it. */
+        void answerWith(ByteBuffer document, boolean ofRead) throws RequestException {
+            if (document.remaining() > Exchange.SHORT_BODY_BYTES) {
+                if (ofRead) {
+                    expectAnswer(document.capacity());
+                }
+                leave();
+            }
+        }
+
         private void moveTo(UploadPlaces next) throws RequestException {
             if (next == receivingIn) {
                 return;
@@ -198,8 +224,12 @@ final class Admission {
             leave();
             leaveConnection();
             holds(null);
+            if (answer != null) {
+                answer.close();
+                answer = null;
+            }
             ofSender.close();
-            ofSender = PolicyMemory.Lease.NONE;
+            ofSender = Lease.NONE;
         }
 
         private void leave() {

@@ -21,7 +21,9 @@ import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.access.request.SenderCheck;
 import io.coffer.gateway.access.request.Subresources;
 import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.access.share.DocumentMemory;
 import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.bucket.NewBucketName;
@@ -49,6 +51,7 @@ import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.payload.ObjectBody;
 import io.coffer.gateway.store.payload.PayloadCheck;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -77,6 +80,10 @@ public final class S3Service implements ExchangeHandler, Measured {
     static final Set<String> LISTINGS =
             Set.of("ListObjects", "ListObjectsV2", "ListObjectVersions", "ListMultipartUploads", "SearchObjects");
 
+    /** About what the answer to a long DeleteObjects takes besides the keys, which count with the request's document. */
+    private static final int DELETIONS_BYTES = 192 << 10;
+
+    private static final String DELETE_OBJECTS = "DeleteObjects";
     private static final String CREATE_BUCKET = "s3:CreateBucket";
     private static final String PUT_OBJECT = "s3:PutObject";
 
@@ -308,6 +315,8 @@ public final class S3Service implements ExchangeHandler, Measured {
             outcome.refusedInPart(response.refusedPart());
             if (response.content() instanceof S3Response.Content.Stream(long _, S3Response.Body object)) {
                 beginDownload(place, object);
+            } else if (response.content() instanceof S3Response.Content.Xml(ByteBuffer document)) {
+                place.answerWith(document, exchange.head().method().equals("GET"));
             }
             return response;
         } catch (RequestException | IOException | RuntimeException e) {
@@ -486,10 +495,27 @@ public final class S3Service implements ExchangeHandler, Measured {
             place.charge(kind);
         }
         request.notes().chargesSourcesWith(place::chargeSource);
+        if (spec.name().equals(DELETE_OBJECTS)
+                && (body.length() < 0 || body.length() > DocumentMemory.UNCOUNTED_BYTES)) {
+            place.expectAnswer(DELETIONS_BYTES);
+        }
         place.upload();
         Request opened =
                 request.isBodyOpen() ? request : request.withBody(bodies.open(spec.body(), body, request, place));
-        return operate(operation, ChecksumGate.withoutIgnored(opened, spec).authorized(bucket, permit), question, body);
+        Request authorized = ChecksumGate.withoutIgnored(opened, spec).authorized(bucket, permit);
+        try (Turns.Turn _ = kind == RequestClass.LIST && !isProbe(request) ? place.list() : null) {
+            return operate(operation, authorized, question, body);
+        }
+    }
+
+    /** File systems ask with a listing of very few keys whether a folder exists. It takes too little memory to wait for a turn. */
+    private static boolean isProbe(Request request) {
+        String limit = request.query().first("max-keys");
+        return limit != null
+                && limit.length() == 1
+                && request.target().bucketName() != null
+                && !request.query().contains("uploads")
+                && !request.query().contains("uploadId");
     }
 
     private static RequestClass classOf(OperationSpec spec, String method) {
@@ -499,7 +525,7 @@ public final class S3Service implements ExchangeHandler, Measured {
         return switch (method) {
             case "GET", "HEAD" -> RequestClass.READ;
             case "DELETE" -> RequestClass.DELETE;
-            default -> spec.name().equals("DeleteObjects") ? RequestClass.DELETE : RequestClass.WRITE;
+            default -> spec.name().equals(DELETE_OBJECTS) ? RequestClass.DELETE : RequestClass.WRITE;
         };
     }
 

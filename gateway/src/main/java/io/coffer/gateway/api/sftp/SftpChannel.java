@@ -2,7 +2,6 @@ package io.coffer.gateway.api.sftp;
 
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.RequestPlaces;
-import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.api.bridge.S3Bridge;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
@@ -31,26 +30,31 @@ final class SftpChannel implements Command {
     /** The start of the version with which paramiko greets a server. */
     private static final String PARAMIKO = "SSH-2.0-paramiko";
 
+    /** Only writes are so long, and only they gain from a wide window. */
+    private static final int UPLOAD_PACKET = 8 << 10;
+
     private final Target.Login login;
     private final S3Bridge.Sender sender;
     private final RequestPlaces places;
-    private final Turns memory;
+    private final SessionMemory.Pools pools;
     private final InstantSource clock;
-    private InputStream in = InputStream.nullInputStream();
+    private final ChannelInput in;
     private OutputStream out = OutputStream.nullOutputStream();
     private ExitCallback exit = (_, _, _) -> {};
 
-    SftpChannel(Target.Login login, RequestPlaces places, Turns memory, InstantSource clock) {
+    SftpChannel(
+            ChannelInput in, Target.Login login, RequestPlaces places, SessionMemory.Pools pools, InstantSource clock) {
+        this.in = in;
         this.login = login;
         this.sender = login.sender();
         this.places = places;
-        this.memory = memory;
+        this.pools = pools;
         this.clock = clock;
     }
 
     @Override
     public void setInputStream(InputStream stream) {
-        in = stream;
+        // The library's stream gets no data.
     }
 
     @Override
@@ -79,6 +83,7 @@ final class SftpChannel implements Command {
             } catch (IOException | RequestException e) {
                 LOG.debug("the SFTP session of {} broke off", sender.peer().address(), e);
             } finally {
+                in.close();
                 exit.onExit(code);
             }
         });
@@ -87,15 +92,18 @@ final class SftpChannel implements Command {
     private void serve(ChannelSession channel) throws IOException, RequestException {
         boolean isParamiko = channel.getSession().getClientVersion().startsWith(PARAMIKO);
         Identity identity = sender.proof().check();
+        SessionMemory memory = new SessionMemory(pools, Party.of(identity));
         try (RequestPlaces.Place _ = places.take(identity, null);
-                SftpFiles files = new SftpFiles(
-                        login.bridge().client(sender), login, new Upload.Memory(memory, Party.of(identity)), clock)) {
+                SftpFiles files = new SftpFiles(login.bridge().client(sender), login, memory, clock)) {
             SftpProtocol protocol = new SftpProtocol(files);
             DataInputStream packets = new DataInputStream(in);
             while (true) {
                 int length = packets.readInt();
                 if (length < 1 || length > SftpProtocol.MAX_PACKET) {
                     throw new IOException("a packet of " + length + " bytes");
+                }
+                if (length >= UPLOAD_PACKET) {
+                    in.widen(memory);
                 }
                 byte[] packet = new byte[length];
                 packets.readFully(packet);
@@ -126,7 +134,7 @@ final class SftpChannel implements Command {
     }
 
     @Override
-    public void destroy(ChannelSession channel) throws IOException {
+    public void destroy(ChannelSession channel) {
         in.close();
     }
 }

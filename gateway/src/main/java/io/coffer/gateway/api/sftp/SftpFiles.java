@@ -2,6 +2,7 @@ package io.coffer.gateway.api.sftp;
 
 import static io.coffer.gateway.api.files.FileException.translate;
 
+import io.coffer.gateway.access.share.Lease;
 import io.coffer.gateway.api.files.FileEntry;
 import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.files.FileException.Reason;
@@ -33,14 +34,15 @@ final class SftpFiles implements AutoCloseable {
     /** Further downloads of a session give their buffers back, and begin again when they are read. */
     private static final int MAX_STREAMS = 4;
 
-    /** The entries that one open folder of a session holds, and those that each further one does. */
+    /** The entries that one open folder of a session holds if there is memory. The others load only as many as they send at once. */
     private static final int LONG_PAGE = 1000;
 
-    private static final int SHORT_PAGE = 20;
+    /** A page of the longest names, with the document from which it is read. */
+    private static final int LONG_PAGE_BYTES = 4 << 20;
 
     private final S3Client s3;
     private final Target.Login login;
-    private final Upload.Memory memory;
+    private final SessionMemory memory;
     private final InstantSource clock;
     private final Map<String, Handle> handles = new HashMap<>();
     private final Deque<Download> streaming = new ArrayDeque<>();
@@ -57,24 +59,38 @@ final class SftpFiles implements AutoCloseable {
     private final class Listing implements Handle {
         private final SftpPath path;
         private final Deque<FileEntry> entries = new ArrayDeque<>();
-        private final int limit;
+        private @Nullable Lease buffer;
         private @Nullable String token;
 
         Listing(SftpPath path) throws FileException {
             this.path = path;
-            this.limit = handles.values().stream()
-                            .anyMatch(open -> open instanceof Listing other && other.limit == LONG_PAGE)
-                    ? SHORT_PAGE
-                    : LONG_PAGE;
-            load();
+            load(1);
         }
 
-        void load() throws FileException {
-            Folders.Page page = path.bucket().isEmpty()
-                    ? buckets(token, limit)
-                    : folders(path).list(path.key(), token, limit);
-            entries.addAll(page.entries());
-            token = page.next();
+        /** @param unbuffered the entries to load if there is no memory for a long page */
+        void load(int unbuffered) throws FileException {
+            if (buffer == null
+                    && handles.values().stream()
+                            .noneMatch(open -> open instanceof Listing other && other.buffer != null)) {
+                buffer = memory.tryBuffer(LONG_PAGE_BYTES);
+            }
+            int limit = buffer == null ? unbuffered : LONG_PAGE;
+            try {
+                Folders.Page page = path.bucket().isEmpty()
+                        ? buckets(token, limit)
+                        : folders(path).list(path.key(), token, limit);
+                entries.addAll(page.entries());
+                token = page.next();
+            } finally {
+                releaseIfShort();
+            }
+        }
+
+        void releaseIfShort() {
+            if (buffer != null && entries.size() <= 1) {
+                buffer.close();
+                buffer = null;
+            }
         }
 
         @Override
@@ -85,10 +101,11 @@ final class SftpFiles implements AutoCloseable {
         @Override
         public void discard() {
             entries.clear();
+            releaseIfShort();
         }
     }
 
-    SftpFiles(S3Client s3, Target.Login login, Upload.Memory memory, InstantSource clock) {
+    SftpFiles(S3Client s3, Target.Login login, SessionMemory memory, InstantSource clock) {
         this.s3 = s3;
         this.login = login;
         this.memory = memory;
@@ -110,6 +127,7 @@ final class SftpFiles implements AutoCloseable {
     }
 
     String openFolder(SftpPath path) throws FileException {
+        requireFreeHandle();
         Listing listing = new Listing(path);
         if (listing.entries.isEmpty() && !describe(path).folder()) {
             throw new FileException(Reason.NOT_FOLDER, "This is a file, not a folder.");
@@ -121,11 +139,13 @@ final class SftpFiles implements AutoCloseable {
     List<FileEntry> nextEntries(String handle) throws FileException {
         Listing listing = get(handle, Listing.class);
         while (listing.entries.isEmpty() && listing.token != null) {
-            listing.load();
+            listing.load(ENTRIES_IN_PACKET);
         }
-        return Stream.generate(listing.entries::removeFirst)
+        List<FileEntry> next = Stream.generate(listing.entries::removeFirst)
                 .limit(Math.min(listing.entries.size(), ENTRIES_IN_PACKET))
                 .toList();
+        listing.releaseIfShort();
+        return next;
     }
 
     private Folders.Page buckets(@Nullable String token, int limit) throws FileException {
@@ -147,7 +167,7 @@ final class SftpFiles implements AutoCloseable {
                     Reason.FAILED,
                     "Your upload over this file is unfinished. Upload the file again, or rename it to read its old content.");
         }
-        return add(new Download(s3, path, requireFile(target.shown())));
+        return add(new Download(s3, path, requireFile(target.shown()), memory));
     }
 
     String openForWriting(SftpPath path, Upload.Mode mode) throws FileException {

@@ -4,7 +4,6 @@ import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.unit.MemoryBudget;
 import io.coffer.gateway.access.request.RequestIds;
-import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.api.bridge.S3Bridge;
 import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.store.object.Replacements;
@@ -58,9 +57,9 @@ public final class SftpServer implements AutoCloseable, Measured {
     /** Opens the port. */
     public SftpServer(InetSocketAddress address, List<KeyPair> hostKeys, Parts parts) throws IOException {
         SshConnections connections = new SshConnections(parts, (int) MemoryBudget.PROCESS.buffers(PLACES));
-        Turns memory = Upload.memory();
+        SessionMemory.Pools memory = SessionMemory.Pools.of(Runtime.getRuntime().maxMemory());
         metrics.include(connections);
-        metrics.include(memory, "queue", "sftp_uploads");
+        metrics.include(memory);
         ssh.setHost(address.getHostString());
         ssh.setPort(address.getPort());
         ssh.setKeyPairProvider(KeyPairProvider.wrap(hostKeys));
@@ -80,13 +79,14 @@ public final class SftpServer implements AutoCloseable, Measured {
             }
 
             @Override
-            public Command createSubsystem(ChannelSession channel) {
+            public Command createSubsystem(ChannelSession channel) throws IOException {
                 Target.Login login = new Target.Login(
                         parts.bridge(),
                         connections.senderOf(channel.getSession()),
                         parts.replacements(),
                         channel.getSession().getUsername());
-                return new SftpChannel(login, connections.places(), memory, parts.clock());
+                return new SftpChannel(
+                        SshMemory.openInput(channel), login, connections.places(), memory, parts.clock());
             }
         }));
         restrict(ssh);

@@ -12,14 +12,16 @@ import org.apache.sshd.common.io.IoSession;
 import org.apache.sshd.common.io.IoWriteFuture;
 import org.apache.sshd.common.session.Session;
 import org.apache.sshd.common.util.buffer.Buffer;
+import org.apache.sshd.core.CoreModuleProperties;
 import org.apache.sshd.server.ServerFactoryManager;
 import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.channel.ChannelSession;
 import org.apache.sshd.server.channel.ChannelSessionFactory;
 import org.apache.sshd.server.session.ServerSessionImpl;
 import org.apache.sshd.server.session.SessionFactory;
+import org.jspecify.annotations.Nullable;
 
-/** Bounds what the library keeps for a client. By itself, it queues answers that the client does not take, and keeps all its variables. */
+/** Bounds what the library keeps for a client. By itself, it queues answers that the client does not take, keeps all its variables, and buffers megabytes for each channel. */
 final class SshMemory {
     /** The most memory for the waiting messages of a connection, other than data. */
     private static final int MAX_WAITING_BYTES = 128 << 10;
@@ -40,9 +42,10 @@ final class SshMemory {
         ssh.setChannelFactories(List.of(new ChannelSessionFactory() {
             @Override
             public Channel createChannel(Session session) {
-                return new WithoutVariables();
+                return new BoundedChannel();
             }
         }));
+        CoreModuleProperties.WINDOW_SIZE.set(ssh, (long) ChannelInput.NARROW_BYTES);
         // The window of a channel is no bound, because the client chooses it.
         ssh.setChannelStreamWriterResolver((channel, _) -> new DefaultChannelStreamWriter(channel) {
             @Override
@@ -52,7 +55,42 @@ final class SshMemory {
         });
     }
 
-    private static final class WithoutVariables extends ChannelSession {
+    /** Gives a channel its input. Its data are refused until then. */
+    static ChannelInput openInput(ChannelSession channel) throws IOException {
+        return ((BoundedChannel) channel).openInput();
+    }
+
+    private static final class BoundedChannel extends ChannelSession {
+        private volatile @Nullable ChannelInput input;
+
+        ChannelInput openInput() throws IOException {
+            if (input != null) {
+                throw new IOException("the channel has a session already");
+            }
+            ChannelInput opened = new ChannelInput(this::sendWindowAdjust);
+            input = opened;
+            return opened;
+        }
+
+        @Override
+        public void handleData(Buffer packet) throws IOException {
+            ChannelInput open = input;
+            long length = packet.getUInt();
+            if (open == null || length > packet.available()) {
+                throw new IOException("the data are incomplete, or have come before their session");
+            }
+            open.receive(packet.array(), packet.rpos(), (int) length);
+        }
+
+        @Override
+        public void handleEof() throws IOException {
+            super.handleEof();
+            ChannelInput open = input;
+            if (open != null) {
+                open.end();
+            }
+        }
+
         @Override
         protected RequestHandler.Result handleEnvParsed(String name, String value) {
             return RequestHandler.Result.ReplyFailure;

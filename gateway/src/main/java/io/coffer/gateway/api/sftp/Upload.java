@@ -4,14 +4,11 @@ import static io.coffer.gateway.api.files.FileException.translate;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.checksum.Checksummer;
-import io.coffer.gateway.access.share.Party;
-import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.api.files.FileEntry;
 import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.files.FileException.Reason;
 import io.coffer.gateway.api.files.Folders;
 import io.coffer.gateway.api.files.UploadRoom;
-import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.website.ContentTypes;
 import io.coffer.gateway.store.object.Replacements.Kind;
 import java.io.ByteArrayInputStream;
@@ -20,11 +17,9 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -62,7 +57,7 @@ final class Upload implements SftpFiles.Handle {
     private final S3Client s3;
     private final SftpPath path;
     private final Mode mode;
-    private final Memory memory;
+    private final SessionMemory memory;
     private final InstantSource clock;
     private final Target target;
     private final UploadRoom room;
@@ -94,50 +89,8 @@ final class Upload implements SftpFiles.Handle {
     /** The flags with which a file was opened. */
     record Mode(boolean create, boolean exclusive, boolean truncate, boolean append) {}
 
-    /** The heap that the uploads of one session hold. Beyond a small amount it is taken in turns, so that further uploads wait. */
-    static final class Memory {
-        private static final int FREE_BYTES = 1 << 20;
-        private static final int TURN_BYTES = 8 << 20;
-
-        private final Turns turns;
-        private final Party party;
-        private final Deque<Turns.Turn> held = new ArrayDeque<>();
-        private long bytes;
-
-        Memory(Turns turns, Party party) {
-            this.turns = turns;
-            this.party = party;
-        }
-
-        private void change(long difference) throws FileException {
-            bytes += difference;
-            long needed = Math.ceilDiv(Math.max(0, bytes - FREE_BYTES), TURN_BYTES);
-            try {
-                while (difference > 0 && held.size() < needed) {
-                    held.add(turns.enter(party));
-                }
-            } catch (RequestException e) {
-                throw new FileException(Reason.FAILED, "Too many uploads are under way. Try again later.");
-            }
-            release(0);
-        }
-
-        private void release(long count) {
-            bytes -= count;
-            while (held.size() > Math.ceilDiv(Math.max(0, bytes - FREE_BYTES), TURN_BYTES)) {
-                held.remove().close();
-            }
-        }
-    }
-
-    /** The turns of all sessions, which together have a quarter of the heap. */
-    static Turns memory() {
-        int places = Math.clamp(Runtime.getRuntime().maxMemory() / 4 / Memory.TURN_BYTES, 4, 1024);
-        return new Turns("SFTP uploads", new Turns.Limits(places, places * 3 / 4, 1024, Duration.ofMinutes(5)));
-    }
-
     /** @param target is missing if the file is new, or if its writer may not see it */
-    Upload(S3Client s3, SftpPath path, Mode mode, Target target, Memory memory, InstantSource clock) {
+    Upload(S3Client s3, SftpPath path, Mode mode, Target target, SessionMemory memory, InstantSource clock) {
         FileEntry existing = target.stored();
         this.s3 = s3;
         this.path = path;
@@ -146,7 +99,7 @@ final class Upload implements SftpFiles.Handle {
         this.clock = clock;
         this.target = target;
         this.room = new UploadRoom(new Folders(s3, path.bucket()));
-        this.base = existing == null || mode.truncate() ? null : new Download(s3, path, existing);
+        this.base = existing == null || mode.truncate() ? null : new Download(s3, path, existing, memory);
         // Only a client that has asked to replace the whole file may overwrite a version that it has not seen.
         this.condition = new UploadRoom.Condition(
                 base == null ? null : base.describe().etag(),
@@ -346,7 +299,7 @@ final class Upload implements SftpFiles.Handle {
     private void count() throws FileException {
         long before = counted;
         counted = partBytes + earlyBytes;
-        memory.change(counted - before);
+        memory.changeUploads(counted - before);
     }
 
     private void sendPart() throws FileException {
@@ -415,7 +368,7 @@ final class Upload implements SftpFiles.Handle {
     public void discard() {
         pieces.clear();
         early.clear();
-        memory.release(counted);
+        memory.releaseUploads(counted);
         counted = 0;
         if (base != null) {
             base.discard();

@@ -17,7 +17,6 @@ import io.coffer.gateway.core.header.UriEncoding;
 import io.coffer.gateway.core.header.UserMetadata;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.json.JsonException;
-import io.coffer.gateway.core.json.JsonReader;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.store.object.ObjectService;
@@ -97,7 +96,7 @@ final class ObjectWrites {
             throw Tokens.unauthorized("a manifest needs a token");
         }
         try {
-            return JsonReader.tree(call.document(StaticManifests.MAX_BYTES));
+            return StaticManifests.parse(call, call.document(StaticManifests.MAX_BYTES));
         } catch (JsonException e) {
             throw Texts.invalid("Manifest must be valid JSON.");
         }

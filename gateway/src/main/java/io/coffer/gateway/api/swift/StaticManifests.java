@@ -25,6 +25,9 @@ final class StaticManifests {
     static final int MAX_SEGMENTS = 1000;
     static final int MAX_BYTES = 2 << 20;
 
+    /** The brackets and the seven fields that a stored segment has at most, and room to tell the fault of a list that is slightly wrong. */
+    private static final int MAX_TOKENS = 20 * MAX_SEGMENTS;
+
     private static final Set<String> FIELDS = Set.of("path", "etag", "size_bytes", "range");
 
     private final ContainerNames names;
@@ -36,6 +39,18 @@ final class StaticManifests {
         this.names = names;
     }
 
+    /** Builds the tree only of a document that is short enough to be a manifest, and counts it for the call. */
+    static JsonNode parse(Call call, byte[] document) throws RequestException, JsonException {
+        int tokens = JsonReader.tokens(document);
+        if (tokens > MAX_TOKENS) {
+            throw new RequestException(
+                    RequestError.ENTITY_TOO_LARGE,
+                    "A manifest has at most " + MAX_SEGMENTS + " segments, each with a few plain fields.");
+        }
+        call.hold(tokens * JsonReader.TOKEN_BYTES);
+        return JsonReader.tree(document);
+    }
+
     /** Compares a client's manifest with the segments, which the client must be allowed to read. */
     Checked check(Call call, Account account, Address address, JsonNode given) throws RequestException {
         if (!given.isArray() || given.isEmpty()) {
@@ -45,23 +60,34 @@ final class StaticManifests {
             throw new RequestException(
                     RequestError.ENTITY_TOO_LARGE, "A manifest has at most " + MAX_SEGMENTS + " segments.");
         }
+        if (!given.valueStream().allMatch(StaticManifests::isSegment)) {
+            throw Texts.invalid("A segment has a path, and may have an etag, size_bytes and a range.");
+        }
         ArrayNode stored = JsonNodeFactory.instance.arrayNode();
+        int length = 1;
         for (JsonNode entry : given) {
-            stored.add(checkSegment(call, account, address, entry));
+            ObjectNode checked = checkSegment(call, account, address, entry);
+            // The stored entry has the segment's content type, so it can be much longer than the given one.
+            int bytes = Texts.utf8(checked.toString()).length + 1;
+            length += bytes;
+            if (length > MAX_BYTES) {
+                throw new RequestException(
+                        RequestError.ENTITY_TOO_LARGE, "A manifest has at most " + MAX_BYTES + " bytes.");
+            }
+            call.hold(bytes);
+            stored.add(checked);
         }
-        byte[] document = Texts.utf8(stored.toString());
-        if (document.length > MAX_BYTES) {
-            throw new RequestException(
-                    RequestError.ENTITY_TOO_LARGE, "A manifest has at most " + MAX_BYTES + " bytes.");
-        }
-        return new Checked(markOf(stored), ByteBuffer.wrap(document));
+        return new Checked(markOf(stored), ByteBuffer.wrap(Texts.utf8(stored.toString())));
+    }
+
+    private static boolean isSegment(JsonNode entry) {
+        return entry.path("path").isString()
+                && FIELDS.containsAll(entry.propertyNames())
+                && entry.valueStream().allMatch(JsonNode::isValueNode);
     }
 
     private ObjectNode checkSegment(Call call, Account account, Address manifest, JsonNode entry)
             throws RequestException {
-        if (!entry.path("path").isString() || !FIELDS.containsAll(entry.propertyNames())) {
-            throw Texts.invalid("A segment has a path, and may have an etag, size_bytes and a range.");
-        }
         Address address = manifest.sibling(entry.path("path").asString());
         String name = "/" + address.container() + "/" + address.object();
         if (address.object().isEmpty() || address.equals(manifest)) {
@@ -126,7 +152,7 @@ final class StaticManifests {
                         .header("If-Match", version.etag())
                         .into((_, _) -> sink)
                         .run();
-                JsonNode stored = JsonReader.tree(sink.bytes().array());
+                JsonNode stored = parse(call, sink.bytes().array());
                 if (markOf(stored).equals(Manifest.of(version))) {
                     return stored;
                 }

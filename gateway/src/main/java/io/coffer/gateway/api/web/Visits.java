@@ -8,8 +8,10 @@ import io.coffer.gateway.access.meter.Metering;
 import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.request.RequestObserver;
+import io.coffer.gateway.access.share.Lease;
 import io.coffer.gateway.access.share.RequestPlaces;
 import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.error.RequestError;
@@ -29,6 +31,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +50,7 @@ public final class Visits {
     private final Parts parts;
     private final Semaphore work;
     private final RequestPlaces downloads;
-    private final RequestPlaces connections;
+    private final Shares shares;
 
     /** What the pipeline stands on. */
     public record Parts(
@@ -69,6 +72,8 @@ public final class Visits {
     final class Slot implements Charge.Slot, AutoCloseable {
         private final Charge charge;
         private RequestPlaces.Place connection = RequestPlaces.Place.NONE;
+        private Lease answer = Lease.NONE;
+        private Turns.@Nullable Turn listing;
         private boolean working;
         private boolean charged;
 
@@ -80,8 +85,19 @@ public final class Visits {
         void charge(Bucket bucket, RequestClass kind) throws RequestException {
             if (!charged) {
                 charged = true;
-                connection = connections.take(Identity.ANONYMOUS, bucket);
+                connection = shares.connections().take(Identity.ANONYMOUS, bucket);
                 charge.admit(Identity.ANONYMOUS, bucket, kind, this);
+                if (kind == RequestClass.LIST) {
+                    listing = shares.listings().enter(shares.owners().partyOf(Identity.ANONYMOUS, bucket));
+                }
+            }
+        }
+
+        /** Counts a document until the slot is closed. SlowDown. */
+        private void answerWith(ByteBuffer document, @Nullable Bucket bucket) throws RequestException {
+            if (document.remaining() > Exchange.SHORT_BODY_BYTES) {
+                answer =
+                        shares.answers().hold(shares.owners().partyOf(Identity.ANONYMOUS, bucket), document.capacity());
             }
         }
 
@@ -95,6 +111,9 @@ public final class Visits {
 
         @Override
         public void release() {
+            if (listing != null) {
+                listing.close();
+            }
             if (working) {
                 working = false;
                 work.release();
@@ -103,6 +122,7 @@ public final class Visits {
 
         @Override
         public void close() {
+            answer.close();
             connection.close();
         }
     }
@@ -115,7 +135,7 @@ public final class Visits {
 
     /** @param maxInFlight requests that are worked on at once; the next one is told SlowDown */
     public Visits(Parts parts, int maxInFlight, Shares shares, RequestPlaces.Owners owners) {
-        this.connections = shares.connections();
+        this.shares = shares;
         this.parts = parts;
         this.work = new Semaphore(maxInFlight);
         this.downloads = new RequestPlaces(DOWNLOADS_PER_REQUEST * maxInFlight, owners);
@@ -163,7 +183,11 @@ public final class Visits {
     private S3Response answer(Visit visit, Slot slot, Answerer answerer, ErrorPages errors) {
         try {
             slot.reclaim();
-            return answerer.answer(visit, slot);
+            S3Response response = answerer.answer(visit, slot);
+            if (response.content() instanceof S3Response.Content.Xml(ByteBuffer document)) {
+                slot.answerWith(document, visit.bucket());
+            }
+            return response;
         } catch (RequestException e) {
             return refuse(visit, errors, e);
         } catch (RuntimeException e) {

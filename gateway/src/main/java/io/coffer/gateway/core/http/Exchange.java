@@ -6,6 +6,9 @@ import org.slf4j.LoggerFactory;
 
 /** A request and its response. Exactly one of {@link #respond} and {@link #begin} is called, once. */
 public interface Exchange {
+    /** The longest body that {@link #respond} hands to the network without waiting for the client. */
+    int SHORT_BODY_BYTES = 64 << 10;
+
     RequestHead head();
 
     ClientInfo peer();
@@ -14,7 +17,10 @@ public interface Exchange {
 
     BodyTransfer transfer();
 
-    /** Sends a whole response, head and body in one write. For a HEAD request give the body's length by {@link #respondHead}. */
+    /**
+     * Sends a whole response. With a long body it returns only when the network has taken all but its end, so that the caller can count its memory until then.
+     * For a HEAD request give the body's length by {@link #respondHead}.
+     */
     void respond(ResponseHead head, ByteBuffer body) throws IOException;
 
     /** Sends a response with no body that names the length a GET would have; -1 names none. */

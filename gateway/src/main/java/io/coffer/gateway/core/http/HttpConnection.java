@@ -569,10 +569,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
         } else if (output().isSending()) {
             idleSinceNanos = nowNanos;
         }
-        if (output().tooSlow(nowNanos) && output().hasStalled() && mayCut.getAsBoolean()) {
+        boolean holdsDocument = open != null && open.exchange().holdsDocument();
+        if (output().tooSlow(nowNanos) && output().hasStalled() && (holdsDocument || mayCut.getAsBoolean())) {
             context.counters().timeouts.increment();
             LOG.debug(
-                    "{} takes its answer too slowly, and memory is short",
+                    "{} takes its answer too slowly for the memory that it holds",
                     netty().channel().remoteAddress());
             abort();
             return;

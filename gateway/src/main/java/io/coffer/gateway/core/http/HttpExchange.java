@@ -30,6 +30,8 @@ final class HttpExchange implements Exchange, Runnable {
     /** Counts the handler and the sending of the response. The last of the two to finish ends the exchange. */
     private final AtomicInteger parts = new AtomicInteger(2);
 
+    private volatile boolean holdsDocument;
+
     /** The event loop only. */
     private boolean wireDone;
 
@@ -101,8 +103,12 @@ final class HttpExchange implements Exchange, Runnable {
 
     @Override
     public void respond(ResponseHead response, ByteBuffer content) throws IOException {
-        answer();
         int length = content.remaining();
+        if (length > SHORT_BODY_BYTES) {
+            respondInPieces(response, content);
+            return;
+        }
+        answer();
         if (hasNoContent(response)) {
             submit(encodeBodiless(response, length), List.of(), true);
         } else {
@@ -110,6 +116,23 @@ final class HttpExchange implements Exchange, Runnable {
             List<OutboundPiece> pieces = isHead() || length == 0 ? List.of() : List.of(OutboundPiece.of(content, null));
             submit(encoded, pieces, true);
         }
+    }
+
+    /** The network copies each piece into direct memory, so it gets one at a time. */
+    private void respondInPieces(ResponseHead response, ByteBuffer content) throws IOException {
+        holdsDocument = true;
+        try (ResponseSink out = begin(response, content.remaining())) {
+            for (int at = content.position(); at < content.limit(); at += SHORT_BODY_BYTES) {
+                out.awaitTaken(() -> 0);
+                out.write(content.slice(at, Math.min(SHORT_BODY_BYTES, content.limit() - at)));
+            }
+            out.finish();
+        }
+    }
+
+    /** Whether the response is a long document, whose memory cannot be given back while its client pauses. */
+    boolean holdsDocument() {
+        return holdsDocument;
     }
 
     @Override

@@ -25,6 +25,9 @@ import tools.jackson.databind.json.JsonMapper;
  * document's length is bounded by the caller, its depth here.
  */
 public final class JsonReader {
+    /** About the heap that one of the {@link #tokens} takes in a tree, besides its text. */
+    public static final int TOKEN_BYTES = 64;
+
     /** Objects and lists within one another; documents of S3's are five deep. */
     private static final int MAX_DEPTH = 10;
 
@@ -62,6 +65,19 @@ public final class JsonReader {
         } catch (JacksonException e) {
             throw notJson();
         }
+    }
+
+    /** Counts the names, values and brackets of a document without keeping any. A malformed one counts up to its fault, where its tree would end. */
+    public static int tokens(byte[] document) {
+        int count = 0;
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), document)) {
+            while (parser.nextToken() != null) {
+                count++;
+            }
+        } catch (JacksonException e) {
+            // The reader of the tree reports it.
+        }
+        return count;
     }
 
     /** The tree of a text that has passed this reader before, such as a stored policy. */

@@ -6,6 +6,7 @@ import io.coffer.common.job.Scheduler;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.seal.Sealer;
+import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.feature.event.sender.EventTarget;
 import io.coffer.gateway.feature.event.sender.EventTargets;
@@ -34,6 +35,7 @@ public final class BucketEvents implements Measured {
     private final Notifications notifications;
     private final Watches watches;
     private final SetAsideEvents setAside;
+    private final Shares shares;
     private final InstantSource clock;
     private volatile @Nullable ChangeDispatcher dispatcher;
 
@@ -44,17 +46,19 @@ public final class BucketEvents implements Measured {
             BucketDocuments documents,
             Sealer sealer,
             Outbound outbound,
+            Shares shares,
             InstantSource clock,
             SecureRandom secrets) {}
 
     public BucketEvents(Parts parts) {
         metadata = parts.metadata();
+        shares = parts.shares();
         clock = parts.clock();
         targets = new EventTargets(metadata, parts.sealer(), parts.secrets());
         connections = new TargetConnections(targets, parts.outbound(), clock);
         logs = new ChangeLogs(metadata, parts.maps(), parts.buckets());
         notifications = new Notifications(parts.buckets(), parts.documents(), targets, connections, this::wake);
-        watches = new Watches(metadata, parts.buckets(), logs);
+        watches = new Watches(metadata, parts.buckets(), logs, shares);
         setAside = new SetAsideEvents(metadata, logs, connections, counts);
     }
 
@@ -95,8 +99,8 @@ public final class BucketEvents implements Measured {
         ExecutorService threads = Executors.newThreadPerTaskExecutor(
                 Thread.ofVirtual().name("event-delivery").factory());
         DeliveryTurn.Parts parts = new DeliveryTurn.Parts(metadata, targets, connections, counts, threads);
-        ChangeDispatcher started =
-                new ChangeDispatcher(JobKind.EVENT_DELIVERY, metadata, logs, new EventConsumers(parts), share, self);
+        ChangeDispatcher started = new ChangeDispatcher(
+                JobKind.EVENT_DELIVERY, metadata, logs, new EventConsumers(parts, shares), share, self);
         dispatcher = started;
         AutoCloseable job = started.start(scheduler);
         return () -> {

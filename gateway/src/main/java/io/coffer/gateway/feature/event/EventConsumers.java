@@ -1,9 +1,13 @@
 package io.coffer.gateway.feature.event;
 
+import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.change.ChangeLogsReply;
+import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.event.sender.TargetId;
 import io.coffer.gateway.store.change.ChangeDispatcher;
@@ -23,9 +27,11 @@ final class EventConsumers implements ChangeDispatcher.Consumers {
     private static final Duration AFTER_LOSS = Duration.ofMinutes(121);
 
     private final DeliveryTurn.Parts parts;
+    private final Shares shares;
     private final Map<TargetId, Semaphore> places = new ConcurrentHashMap<>();
 
-    EventConsumers(DeliveryTurn.Parts parts) {
+    EventConsumers(DeliveryTurn.Parts parts, Shares shares) {
+        this.shares = shares;
         this.parts = parts;
     }
 
@@ -40,11 +46,16 @@ final class EventConsumers implements ChangeDispatcher.Consumers {
         TargetId target = TargetId.ofConsumer(turn.consumer()).orElseThrow();
         Semaphore place = places.computeIfAbsent(target, _ -> new Semaphore(TURNS_PER_TARGET, true));
         place.acquire();
-        try {
+        try (Turns.Turn _ = target.belongsToCluster() ? null : awaitShare(new AccountId(target.account()))) {
             new DeliveryTurn(parts, turn, target).run();
         } finally {
             place.release();
         }
+    }
+
+    /** Tenants decide how many webhooks there are. A turn that is refused here is found again by a later poll. */
+    private Turns.Turn awaitShare(AccountId owner) throws RequestException {
+        return shares.webhooks().enter(Party.of(owner, shares.owners().tenantOf(owner)));
     }
 
     @Override

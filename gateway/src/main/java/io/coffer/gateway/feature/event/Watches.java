@@ -13,6 +13,10 @@ import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.change.ChangesPage;
 import io.coffer.common.metadata.change.ObjectChange;
 import io.coffer.common.metadata.change.Subscription;
+import io.coffer.gateway.access.share.Lease;
+import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ResponseSink;
@@ -25,6 +29,7 @@ import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.object.BucketService;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -49,9 +54,11 @@ public final class Watches {
     private final MetadataService metadata;
     private final BucketService buckets;
     private final ChangeLogs logs;
+    private final Shares shares;
     private volatile boolean ended;
 
-    Watches(MetadataService metadata, BucketService buckets, ChangeLogs logs) {
+    Watches(MetadataService metadata, BucketService buckets, ChangeLogs logs, Shares shares) {
+        this.shares = shares;
         this.metadata = metadata;
         this.buckets = buckets;
         this.logs = logs;
@@ -130,6 +137,43 @@ public final class Watches {
         }
     }
 
+    /** The lines for the changes up to a position, with the memory that they hold until the client has taken them. */
+    private record Batch(ByteBuffer lines, long last, Lease memory) {
+        void writeTo(ResponseSink sink) throws IOException {
+            try (memory) {
+                if (lines.hasRemaining()) {
+                    sink.write(lines);
+                    sink.flush();
+                    sink.awaitTaken(() -> 0);
+                }
+            }
+        }
+    }
+
+    /** Null as for {@link #read}. While the bucket's tenant has no turn or no memory left, the batch is empty and the changes stay in the log. */
+    private @Nullable Batch next(
+            Bucket bucket, String consumer, GroupId group, long after, Function<ObjectChange, String> lines)
+            throws RefusedException, RequestException {
+        Party party = Party.of(bucket.owner(), shares.owners().tenantOf(bucket.owner()));
+        try (Turns.Turn _ = shares.listings().enter(party)) {
+            ChangesPage page = read(bucket, consumer, group, after);
+            if (page == null) {
+                return null;
+            }
+            byte[] bytes = page.changes().stream()
+                    .map(lines)
+                    .collect(Collectors.joining())
+                    .getBytes(StandardCharsets.UTF_8);
+            return new Batch(
+                    ByteBuffer.wrap(bytes), page.last(), shares.answers().hold(party, bytes.length));
+        } catch (RequestException e) {
+            if (e.error() != RequestError.SLOW_DOWN) {
+                throw e;
+            }
+            return new Batch(ByteBuffer.allocate(0), after, Lease.NONE);
+        }
+    }
+
     private void stream(
             Bucket bucket,
             String consumer,
@@ -144,13 +188,13 @@ public final class Watches {
             boolean idle = true;
             boolean moved = false;
             for (Map.Entry<GroupId, Long> position : positions.entrySet()) {
-                ChangesPage page = read(bucket, consumer, position.getKey(), position.getValue());
+                Batch page = next(bucket, consumer, position.getKey(), position.getValue(), lines);
                 if (page == null) {
                     moved = true;
                 } else {
-                    write(sink, page.changes().stream().map(lines).collect(Collectors.joining()));
+                    page.writeTo(sink);
+                    idle &= page.last() == position.getValue();
                     position.setValue(page.last());
-                    idle &= page.changes().isEmpty();
                 }
             }
             if (moved || System.nanoTime() - pinged >= PING.toNanos()) {

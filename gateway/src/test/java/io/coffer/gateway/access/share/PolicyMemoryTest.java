@@ -20,7 +20,7 @@ final class PolicyMemoryTest {
     private static final long BYTES = sender("", 0, 100).rights().bytes();
 
     private final PolicyMemory memory = new PolicyMemory(24 * BYTES);
-    private final List<PolicyMemory.Lease> leases = new ArrayList<>();
+    private final List<Lease> leases = new ArrayList<>();
 
     /** Each sender has a parsed policy of its own. */
     private static Identity sender(String tenant, int account, int resources) {
@@ -55,9 +55,9 @@ final class PolicyMemoryTest {
         fill("campus", 3, 0);
         assertThat(memory.hold(sender("campus", 3, 1)))
                 .as("usual policies are not counted")
-                .isSameAs(PolicyMemory.Lease.NONE);
+                .isSameAs(Lease.NONE);
         fill("mall", 4, 4);
-        leases.forEach(PolicyMemory.Lease::close);
+        leases.forEach(Lease::close);
         assertThat(Stream.of("bytes", "limit.bytes", "refused")
                         .map(name -> memory.metrics().value("coffer.request.memory." + name)))
                 .containsExactly(0L, 24L * BYTES, 4L);
@@ -66,8 +66,8 @@ final class PolicyMemoryTest {
     @Test
     void aPolicyCountsUntilItsLastRequestEnds() throws RequestException {
         Identity sender = sender("", 1, 100);
-        PolicyMemory.Lease first = memory.hold(sender);
-        PolicyMemory.Lease second = memory.hold(sender);
+        Lease first = memory.hold(sender);
+        Lease second = memory.hold(sender);
         first.close();
         assertThat(memory.metrics().value("coffer.request.memory.bytes")).isEqualTo(BYTES);
         second.close();

@@ -295,6 +295,7 @@ abstract class AdminFixture {
                     new BucketDocuments(metadata, new BucketCache(metadata, clock)),
                     sealer.sealer(),
                     Outbound.DEFAULT,
+                    Shares.standard(),
                     clock,
                     new SecureRandom())),
             remotes,

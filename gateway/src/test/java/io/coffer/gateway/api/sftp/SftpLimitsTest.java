@@ -211,7 +211,7 @@ class SftpLimitsTest {
         try (SftpFiles files = new SftpFiles(
                 endless,
                 login,
-                new Upload.Memory(Upload.memory(), Party.of(s3.account)),
+                new SessionMemory(SessionMemory.Pools.of(512L << 20), Party.of(s3.account)),
                 store.gateway.sftp().clock())) {
             for (int i = 0; i < SftpFiles.MAX_HANDLES; i++) {
                 files.openFolder(new SftpPath("box", ""));

@@ -71,7 +71,7 @@ class SftpUploadsTest {
         return new SftpFiles(
                 gateway.bridge().client(sender),
                 new Target.Login(gateway.bridge(), sender, gateway.sftp().replacements(), name),
-                new Upload.Memory(Upload.memory(), Party.of(s3.account)),
+                new SessionMemory(SessionMemory.Pools.of(512L << 20), Party.of(s3.account)),
                 gateway.sftp().clock());
     }
 

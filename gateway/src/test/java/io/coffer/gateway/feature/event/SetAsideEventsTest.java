@@ -13,6 +13,7 @@ import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.seal.Sealer;
 import io.coffer.common.time.ManualTime;
+import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.policy.IpRange;
 import io.coffer.gateway.core.xml.NotificationConfiguration;
@@ -74,6 +75,7 @@ class SetAsideEventsTest {
             documents,
             new Sealer(new byte[32], random),
             loopback,
+            Shares.standard(),
             clock,
             random));
 

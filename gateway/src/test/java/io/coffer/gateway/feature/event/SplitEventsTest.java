@@ -19,6 +19,7 @@ import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.seal.Sealer;
 import io.coffer.common.time.ManualTime;
+import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.policy.IpRange;
@@ -84,6 +85,7 @@ class SplitEventsTest {
             documents,
             new Sealer(new byte[32], random),
             loopback,
+            Shares.standard(),
             clock,
             random));
 

@@ -1,0 +1,10 @@
+package io.coffer.gateway.access.share;
+
+/** Memory that one holder has taken from a pool. Close it once. */
+@FunctionalInterface
+public interface Lease extends AutoCloseable {
+    Lease NONE = () -> {};
+
+    @Override
+    void close();
+}

@@ -1,0 +1,106 @@
+package io.coffer.gateway.api.sftp;
+
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
+import io.coffer.gateway.access.share.Lease;
+import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.access.share.SharedBytes;
+import io.coffer.gateway.access.share.Turns;
+import io.coffer.gateway.api.files.FileException;
+import io.coffer.gateway.api.files.FileException.Reason;
+import io.coffer.gateway.core.error.RequestException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The heap that one session holds beyond the little that comes with its place. The parts of uploads are needed, so they wait for turns. All other
+ * buffers only make transfers faster, so a session that gets none works without them and never waits. Used by one thread.
+ */
+final class SessionMemory {
+    /** The length of a window. With the header of its array it still fills whole regions of the heap. */
+    static final int WINDOW_BYTES = (2 << 20) - 64;
+
+    /** Uploads of this size take no turn, and the tiny ones not even a buffer. */
+    private static final int SMALL_BYTES = 1 << 20;
+
+    private static final int TINY_BYTES = 64 << 10;
+    private static final int TURN_BYTES = 8 << 20;
+
+    private final Pools pools;
+    private final Party party;
+    private final Deque<Turns.Turn> turns = new ArrayDeque<>();
+    private @Nullable Lease small;
+    private @Nullable Runnable unbuffered;
+    private long uploadBytes;
+
+    /** The memory of all sessions. */
+    record Pools(Turns uploads, SharedBytes buffers) implements Measured {
+        /** Uploads get a quarter of the heap, and buffers an eighth. */
+        static Pools of(long heap) {
+            int places = Math.clamp(heap / 4 / TURN_BYTES, 4, 1024);
+            return new Pools(
+                    new Turns("SFTP uploads", new Turns.Limits(places, places * 3 / 4, 1024, Duration.ofMinutes(5))),
+                    new SharedBytes("buffers of SFTP", heap / 8));
+        }
+
+        @Override
+        public MetricSet metrics() {
+            MetricSet metrics = new MetricSet();
+            metrics.include(uploads, "queue", "sftp_uploads");
+            metrics.include(buffers, "use", "sftp_buffers");
+            return metrics;
+        }
+    }
+
+    SessionMemory(Pools pools, Party party) {
+        this.pools = pools;
+        this.party = party;
+    }
+
+    /** Returns null if the session's account or tenant has its share. */
+    @Nullable
+    Lease tryBuffer(long bytes) {
+        return pools.buffers().tryHold(party, bytes);
+    }
+
+    /** A session has room for one stream without a buffer, so this ends the one before. */
+    void streamUnbuffered(Runnable end) {
+        if (unbuffered != null) {
+            unbuffered.run();
+        }
+        unbuffered = end;
+    }
+
+    /** Counts more or fewer bytes of uploads, and waits for the turns that more of them need. */
+    void changeUploads(long difference) throws FileException {
+        uploadBytes += difference;
+        if (small == null && uploadBytes > TINY_BYTES && turns.isEmpty()) {
+            small = tryBuffer(SMALL_BYTES);
+        }
+        try {
+            while (difference > 0 && turns.size() < neededTurns()) {
+                turns.add(pools.uploads().enter(party));
+            }
+        } catch (RequestException e) {
+            throw new FileException(Reason.FAILED, "Too many uploads are under way. Try again later.");
+        }
+        releaseUploads(0);
+    }
+
+    void releaseUploads(long bytes) {
+        uploadBytes -= bytes;
+        while (turns.size() > neededTurns()) {
+            turns.remove().close();
+        }
+        if (small != null && uploadBytes <= TINY_BYTES) {
+            small.close();
+            small = null;
+        }
+    }
+
+    private long neededTurns() {
+        return Math.ceilDiv(Math.max(0, uploadBytes - (small == null ? TINY_BYTES : SMALL_BYTES)), TURN_BYTES);
+    }
+}
