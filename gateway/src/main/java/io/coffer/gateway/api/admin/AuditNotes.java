@@ -3,9 +3,11 @@ package io.coffer.gateway.api.admin;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Browser;
+import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.AuditLog;
+import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
 import java.util.List;
@@ -21,6 +23,10 @@ final class AuditNotes {
     /** The ids that Coffer makes are shorter than this, and its secrets are longer. */
     private static final int LONGEST_ID = 32;
 
+    /** The member of a body with the id of a key at another store. A request that fails may have the secret there, of any length. */
+    private static final String FOREIGN_KEY = "accessKey";
+
+    private static final int SHORTEST_SECRET = 8;
     private static final int FIRST_SERVER_ERROR = 500;
     private static final Pattern USER_INFO = Pattern.compile("//[^/\"]*@");
 
@@ -80,6 +86,9 @@ final class AuditNotes {
         event.target(withoutSecrets(target()));
         if (running != null && running.route().changes() && refusal.status() >= FIRST_SERVER_ERROR) {
             describe(running);
+            if (!foreignKey().isEmpty()) {
+                event.detail(FOREIGN_KEY, Redaction.HIDDEN);
+            }
         }
         log.record(
                 cause instanceof RequestException told
@@ -95,12 +104,25 @@ final class AuditNotes {
         return route == null ? "" : "/v1/" + String.join("/", segments);
     }
 
+    private String foreignKey() {
+        if (running == null || running.route().body().stream().map(Field::name).noneMatch(FOREIGN_KEY::equals)) {
+            return "";
+        }
+        try {
+            return running.optional(FOREIGN_KEY).strip();
+        } catch (AdminException e) {
+            return "";
+        }
+    }
+
+    /** The error of another store may repeat the key that it has refused. */
     private String withoutSecrets(String text) {
-        String cleaned = text;
+        String key = foreignKey();
+        String cleaned = key.length() < SHORTEST_SECRET ? text : text.replace(key, Redaction.HIDDEN);
         for (String name : IDS_OF_SECRETS) {
             int place = route == null ? -1 : route.pattern().indexOf('{' + name + '}');
             if (place >= 0 && segments.get(place).length() > LONGEST_ID) {
-                cleaned = cleaned.replace(segments.get(place), "[hidden]");
+                cleaned = cleaned.replace(segments.get(place), Redaction.HIDDEN);
             }
         }
         return cleaned;

@@ -17,7 +17,8 @@ public final class Redaction {
 
     /** The value of a parameter, plain or percent-encoded, or of a member of a JSON object. */
     private static final Pattern NAMED_VALUE = Pattern.compile(
-            "((?:signature|token|password|secret(?:[-_]?access)?(?:[-_]?key)?)(?:=|%3D|%253D|\"\\s*:\\s*\"))[^&\\s\"<]+",
+            "((?:sig(?:nature)?|token|jwt|pass(?:word|wd|phrase)|pwd|secret(?:[-_]?access)?(?:[-_]?key)?|(?:customer|temp[-_]url)[-_]key(?:[-_]2)?)"
+                    + "(?:=|%3D|%253D|\"\\s*:\\s*\"))[^&\\s\"<]+",
             Pattern.CASE_INSENSITIVE);
 
     /** The credentials in an Authorization header of signature version 2, or of a bearer token or a password. */

@@ -7,7 +7,12 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.rpc.TestAuthority;
+import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.audit.AuditEvent;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -30,6 +35,20 @@ final class AdminAuditTest extends AdminFixture {
             assertThat(event.requestId()).isEqualTo(id);
             assertThat(event.outcome()).isEqualTo(AuditEvent.Outcome.SUCCEEDED);
         });
+    }
+
+    @Test
+    void aSecretInThePlaceOfAnotherStoresKeyIsNotRecorded() throws IOException {
+        FakeExchange swapped;
+        try (Socket refusing = new Socket()) {
+            refusing.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
+            swapped = run("PUT", "/v1/remotes/west", """
+                    {"endpoint":"http://127.0.0.1:%d","accessKey":"short-secret","secretKey":"KEY"}""".formatted(refusing.getLocalPort()));
+        }
+
+        refused(swapped, 502, "RemoteFailed");
+        assertThat(events.getLast().details()).containsEntry("accessKey", "[hidden]");
+        assertThat(events.toString()).doesNotContain("short-secret");
     }
 
     @Test

@@ -98,6 +98,11 @@ class AuditLinesFormatTest {
             strings = {
                 "/b/k?X-Amz-Credential=AKIA&X-Amz-Signature=@&x=1",
                 "/b/k%3FX-Amz-Security-Token%3D@",
+                "/v1/AUTH_a/b/k?temp_url_sig=@&temp_url_expires=1",
+                "/v1/AUTH_a/b/k%3Ftemp_url_sig%3Dsha512%3A@",
+                "/b/k?X-Container-Meta-Temp-URL-Key-2=@",
+                "/b/k%3Fx-amz-server-side-encryption-customer-key=@",
+                "{\"passphrase\": \"@\"}",
                 "/b/k?AWSAccessKeyId=AKIA&Signature=@",
                 "Action=AssumeRoleWithLDAPIdentity&LDAPPassword=@",
                 "{\"secretKey\": \"@\"}",

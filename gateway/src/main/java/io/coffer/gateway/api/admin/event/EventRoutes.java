@@ -22,7 +22,7 @@ public final class EventRoutes {
         Field.text("url", "Such as https://hooks.example.com/s3 or kafka://broker:9092/topic.")
                 .needed(),
         Field.name("format", "amazon, which is the default, or minio."),
-        Field.name("user", "The user at the target."),
+        Field.text("user", "The user at the target."),
         Field.text("password", "The user's password, or without a user a token."),
         Field.text(
                 "signingSecret", "The key of a webhook's signatures. Default: a new one, which the answer shows once."),
