@@ -19,10 +19,12 @@ import { submitting } from "../useChanges";
 type Key = Schema["ListedSshKey"];
 
 /** The public keys with which a user logs in to SFTP. */
-export function SshKeys({ user, open }: { user: Entity<"user">; open: Open }) {
+export function SshKeys({ user, arn, open }: { user: Entity<"user">; arn: string; open: Open }) {
+  // The name of an account can be ambiguous in a login, but its id cannot.
+  const login = `${user.name}@${arn.split(":")[4]}`;
   const { may } = useSession();
   const query = useAdmin("get", `${ROUTES.user}/ssh-keys`, about(user));
-  const add = (close: () => void) => <AddKeyDialog user={user} onClose={close} />;
+  const add = (close: () => void) => <AddKeyDialog user={user} login={login} onClose={close} />;
   const menu = menuColumn<Key>(
     (key) => key.fingerprint,
     (key) => (
@@ -44,7 +46,7 @@ export function SshKeys({ user, open }: { user: Entity<"user">; open: Open }) {
       <Loaded query={query}>
         {({ items }) =>
           items.length === 0 ? (
-            <Hint>{t.sftpName(`${user.name}@${user.account}`)}</Hint>
+            <Hint>{t.sftpName(login)}</Hint>
           ) : (
             <DataTable
               label={t.sshKeys}
@@ -66,7 +68,7 @@ export function SshKeys({ user, open }: { user: Entity<"user">; open: Open }) {
   );
 }
 
-function AddKeyDialog({ user, onClose }: { user: Entity<"user">; onClose: () => void }) {
+function AddKeyDialog({ user, login, onClose }: { user: Entity<"user">; login: string; onClose: () => void }) {
   const [publicKey, setPublicKey] = useState("");
   return (
     <FormDialog
@@ -85,7 +87,7 @@ function AddKeyDialog({ user, onClose }: { user: Entity<"user">; onClose: () => 
         value={publicKey}
         onChange={(event) => setPublicKey(event.currentTarget.value)}
       />
-      <Hint>{t.sftpName(`${user.name}@${user.account}`)}</Hint>
+      <Hint>{t.sftpName(login)}</Hint>
     </FormDialog>
   );
 }

@@ -55,7 +55,7 @@ export function UserPage() {
             </SimpleGrid>
             <Permissions holder={user} shown={shown} open={open} />
             <KeyList account={user.account} user={user.name} />
-            <SshKeys user={user} open={open} />
+            <SshKeys user={user} arn={shown.arn} open={open} />
             <LimitCards {...user} />
           </>
         )}

@@ -5,6 +5,7 @@ import io.coffer.gateway.core.error.RequestException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -48,6 +49,19 @@ final class DirectoryLogins {
                 LOG.warn("the directory can't be asked about a login: {}", e.getMessage());
             }
             throw new RequestException(RequestError.IDP_COMMUNICATION_ERROR).because(String.valueOf(e.getMessage()));
+        } finally {
+            free.release();
+        }
+    }
+
+    /** Whether a person logs in under this name; empty if the directory cannot be asked. */
+    Optional<Boolean> knows(String name) throws RequestException {
+        awaitTurn();
+        try (Directory directory = opener.open()) {
+            return Optional.of(directory.findByName(name).isPresent());
+        } catch (IOException e) {
+            LOG.debug("the directory can't be asked about a name: {}", e.getMessage());
+            return Optional.empty();
         } finally {
             free.release();
         }

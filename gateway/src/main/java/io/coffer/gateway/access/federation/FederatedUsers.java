@@ -38,6 +38,15 @@ final class FederatedUsers {
                 .orElseThrow(() -> refused("the account " + name + " of the section federation does not exist"));
     }
 
+    /** Whether a person of the directory with this name has logged in before. */
+    boolean hasOfDirectory(String accountName, String name) throws RequestException {
+        Optional<Account> account = identities.tenants().findAccount(accountName);
+        return account.isPresent()
+                && entities.find(User.class, account.get().id(), UserNames.spell(name))
+                        .flatMap(user -> Origins.directoryEntry(user.origin()))
+                        .isPresent();
+    }
+
     /** The person's user, created if need be, with the groups and policies that the person has now. */
     User admit(Account account, Person person) throws RequestException {
         if (!account.enabled()) {

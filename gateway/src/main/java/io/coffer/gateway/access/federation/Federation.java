@@ -87,6 +87,26 @@ public final class Federation {
         return !settings.ldap().urls().isEmpty();
     }
 
+    /** Whether a person of the directory logs in under this name. During an outage, only those who have logged in before are known. */
+    public boolean isInDirectory(String name) throws RequestException {
+        if (!hasDirectory()) {
+            return false;
+        }
+        Optional<Boolean> known = directory.knows(name);
+        return known.isPresent()
+                ? known.get()
+                : users.hasOfDirectory(settings.ldap().account(), name);
+    }
+
+    /** Whether an account of this name, in this tenant, would receive the logins of an identity provider or block those of a project. */
+    public boolean reserves(String account, String tenant) {
+        return (hasDirectory() && settings.ldap().account().equals(account))
+                || settings.openid().stream().anyMatch(one -> one.account().equals(account))
+                || settings.certificates().account().equals(account)
+                || (KeystoneLogins.isProject(settings.keystone(), account)
+                        && !settings.keystone().tenant().equalsIgnoreCase(tenant));
+    }
+
     /** The providers at which browsers can sign in. */
     public List<ProviderSettings> providersOfConsole() {
         return settings.openid().stream()

@@ -105,7 +105,11 @@ public final class KeystoneLogins implements Measured {
 
     /** Whether a name has the form of a project's id, and a Keystone is configured. */
     public boolean isProject(String name) {
-        return isConfigured() && ID.matcher(name).matches();
+        return isProject(settings, name);
+    }
+
+    static boolean isProject(KeystoneSettings settings, String name) {
+        return !settings.url().isEmpty() && ID.matcher(name).matches();
     }
 
     /** Whom a token stands for. Empty if it is not valid or not scoped to a project, and ServiceUnavailable if Keystone does not say. */

@@ -54,10 +54,11 @@ public record SftpLogins(Identities identities, Federation federation, InstantSo
             return () -> standing(holderOf(accessKey, secret));
         }
         User claimed = find(name).filter(user -> user.password() != null).orElse(null);
-        // A mistyped or disabled secret of a key must not reach the directory.
+        // A mistyped or disabled secret of a key must not reach the directory. But tenants choose the ids of their
+        // keys, so none may hide a person.
         if (claimed == null
                 && federation.hasDirectory()
-                && identities.credentials().find(accessKey).isEmpty()) {
+                && (identities.credentials().find(accessKey).isEmpty() || federation.isInDirectory(name))) {
             return ofDirectory(name, password);
         }
         User user = identities.passwords().verify(Party.at(client, name), claimed, password);
@@ -86,18 +87,31 @@ public record SftpLogins(Identities identities, Federation federation, InstantSo
                 .map(Credential::identity);
     }
 
-    /** The names of users may be e-mail addresses, so a name whose last part is no account belongs to the root account. */
+    /**
+     * Names may be e-mail addresses, and a tenant can name an account after their domain. So the root account's users and the people in the directory come
+     * first, unless the name ends in the id of an account or in {@code root}, which no tenant can choose.
+     */
     private Optional<User> find(String name) throws RequestException {
         int at = name.lastIndexOf('@');
-        Optional<Account> named =
-                at < 0 ? Optional.empty() : identities.tenants().findAccount(name.substring(at + 1));
-        Optional<Account> account =
-                named.isPresent() ? named : identities.tenants().findAccount("root");
-        return account.isEmpty()
+        String suffix = name.substring(at + 1);
+        Account account =
+                at < 0 ? null : identities.tenants().findAccount(suffix).orElse(null);
+        if (account == null) {
+            return ofRootAccount(name);
+        }
+        Optional<User> named = identities.entities().find(User.class, account.id(), name.substring(0, at));
+        if (account.root() || account.id().value().equals(suffix)) {
+            return named;
+        }
+        Optional<User> ofRoot = ofRootAccount(name);
+        return ofRoot.isPresent() || named.isEmpty() || federation.isInDirectory(name) ? ofRoot : named;
+    }
+
+    private Optional<User> ofRootAccount(String name) throws RequestException {
+        Optional<Account> root = identities.tenants().findAccount("root");
+        return root.isEmpty()
                 ? Optional.empty()
-                : identities
-                        .entities()
-                        .find(User.class, account.get().id(), named.isPresent() ? name.substring(0, at) : name);
+                : identities.entities().find(User.class, root.get().id(), name);
     }
 
     private S3Bridge.Proof ofDirectory(String name, String password) throws RequestException {

@@ -15,6 +15,7 @@ import io.coffer.common.metadata.identity.OpenIdProvider;
 import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.common.metadata.quota.QuotaHolder;
+import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Identities;
@@ -50,6 +51,7 @@ final class AccountOperations {
     private final BucketService buckets;
     private final AccountKeys accounts;
     private final Identities identities;
+    private final Federation federation;
     private final Quotas quotas;
     private final Suspensions suspensions;
     private final AdminScopeCheck reach;
@@ -58,6 +60,7 @@ final class AccountOperations {
         this.buckets = parts.buckets();
         this.accounts = parts.accounts();
         this.identities = parts.identities();
+        this.federation = parts.federation();
         this.quotas = parts.quotas();
         this.suspensions = new Suspensions(parts);
         this.reach = reach;
@@ -76,6 +79,10 @@ final class AccountOperations {
         String tenant = tenant(request, request.optional("tenant"));
         if (request.scope() != Scope.CLUSTER) {
             identities.tenants().requireRoomForAccount(tenant);
+            if (federation.reserves(name, tenant)) {
+                throw AdminException.denied(
+                        "this name is reserved for the logins of an identity provider; choose another, or ask an operator");
+            }
         }
         Account account = accounts.createAccount(name, email, tenant);
         request.note("accountId", account.id().value());
