@@ -4,6 +4,7 @@ import { allItems, rowsOf } from "../api/queries";
 import { Page, Section } from "../ui/Page";
 import { Adoptions } from "./Adoptions";
 import { LIVE } from "./parts";
+import { RemoteBuckets } from "./RemoteBuckets";
 import { Remotes } from "./Remotes";
 import { ReplicationTable, StartButton } from "./Replications";
 import { t } from "./texts";
@@ -21,6 +22,7 @@ export default function Replication() {
       </Section>
       <Adoptions />
       <Remotes />
+      <RemoteBuckets />
     </Page>
   );
 }

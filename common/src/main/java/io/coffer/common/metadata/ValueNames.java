@@ -12,6 +12,7 @@ public final class ValueNames {
 
     public static final String AUTHORITY = listed("authority");
     public static final String DEFAULT_POLICY = listed("default-policy");
+    public static final String PRIVATE_METRICS = listed("private-metrics");
     public static final String KEY_STORE = listed("key-store");
     public static final String KEY_USERS = listed("key-users");
     public static final String KEY_REWRAPS = listed("key-rewraps");
@@ -40,6 +41,8 @@ public final class ValueNames {
     public static final String EVENT_TARGETS = listed("event-targets");
     public static final String ACCOUNT_EVENT_TARGETS = listed("account-event-targets/");
     public static final String REMOTES = listed("remotes");
+    public static final String REMOTE_CLAIMS = listed("remote-claims");
+    public static final String REMOTE_CLAIM_PAGE = listed("remote-claims/");
     public static final String STORAGE_CLASSES = listed("storage-classes");
     public static final String TIER_STATES = listed("tier-states");
     public static final String TIER_LOCKS = listed("tier-locks");

@@ -123,6 +123,42 @@ final class RemoteCommand extends Noun {
     }
 
     @Command(
+            name = "buckets",
+            description = "List the buckets of remotes that belong to accounts.",
+            mixinStandardHelpOptions = true)
+    int buckets() throws AdminFailure {
+        return list("remote-buckets", List.of("remote", "bucket", "accounts"));
+    }
+
+    @Command(
+            name = "assign",
+            description =
+                    "Give a bucket of a remote, with its objects, to accounts. The rules of other accounts then wait.",
+            mixinStandardHelpOptions = true)
+    int assign(
+            @Parameters(index = "0", paramLabel = "REMOTE/BUCKET") String place,
+            @Parameters(index = "1", paramLabel = "ACCOUNTS", description = "Separated by commas.") String accounts)
+            throws AdminFailure {
+        return send("PUT", given("accounts", accounts), pathOf(place));
+    }
+
+    @Command(
+            name = "free",
+            description = "Take a bucket of a remote from its accounts. Its objects stay there.",
+            mixinStandardHelpOptions = true)
+    int free(@Parameters(paramLabel = "REMOTE/BUCKET") String place) throws AdminFailure {
+        return tell("DELETE", pathOf(place));
+    }
+
+    private String[] pathOf(String place) {
+        String[] names = place.split("/", -1);
+        if (names.length != 2 || names[0].isEmpty() || names[1].isEmpty()) {
+            throw misuse("'" + place + "' is not REMOTE/BUCKET");
+        }
+        return new String[] {"remotes", names[0], "buckets", names[1]};
+    }
+
+    @Command(
             name = "test",
             description = "Fail unless the remote answers and knows its keys.",
             mixinStandardHelpOptions = true)

@@ -16,6 +16,7 @@ import io.coffer.gateway.api.admin.profile.ProfileRoutes;
 import io.coffer.gateway.api.admin.quota.QuotaRoutes;
 import io.coffer.gateway.api.admin.quota.RateLimitRoutes;
 import io.coffer.gateway.api.admin.remote.AdoptionRoutes;
+import io.coffer.gateway.api.admin.remote.DestinationRoutes;
 import io.coffer.gateway.api.admin.remote.RemoteRoutes;
 import io.coffer.gateway.api.admin.remote.ReplicationRoutes;
 import io.coffer.gateway.api.admin.route.Access;
@@ -53,6 +54,7 @@ final class AdminRoutes {
         routes.addAll(HostRoutes.of(parts));
         routes.addAll(EventRoutes.of(parts, reach));
         routes.addAll(RemoteRoutes.of(parts, reach));
+        routes.addAll(DestinationRoutes.of(parts, reach));
         routes.addAll(ReplicationRoutes.of(parts, reach));
         routes.addAll(AdoptionRoutes.of(parts, reach));
         routes.addAll(TierRoutes.of(parts, reach));

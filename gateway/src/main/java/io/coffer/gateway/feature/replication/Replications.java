@@ -83,10 +83,10 @@ public final class Replications implements Measured {
         return site.subscriptions().of(bucket).replication();
     }
 
-    /** Replaces the whole configuration, except for the rule of a pair. See {@link #set}. */
+    /** Replaces the whole configuration, except for the rule of a pair. Unlike {@link #set}, which is for operators, it takes no used bucket of a shared remote. */
     public void replace(Bucket bucket, String role, Map<RemoteBucket, List<ReplicationRule>> rules)
             throws RequestException {
-        change(bucket, role, rules, to -> !to.isPaired());
+        change(bucket, role, rules, to -> !to.isPaired(), false);
     }
 
     /**
@@ -116,19 +116,21 @@ public final class Replications implements Measured {
                         IntStream.range(0, rules.size())
                                 .mapToObj(i -> rules.get(i).ranked(place + i))
                                 .toList()),
-                to::equals);
+                to::equals,
+                true);
     }
 
     /** Ends the replication to a destination, which keeps its replicas. */
     public void remove(Bucket bucket, RemoteBucket to) throws RequestException {
-        change(bucket, "", Map.of(), to::equals);
+        change(bucket, "", Map.of(), to::equals, false);
     }
 
     private void change(
             Bucket given,
             String role,
             Map<RemoteBucket, List<ReplicationRule>> wanted,
-            Predicate<RemoteBucket> replaced)
+            Predicate<RemoteBucket> replaced,
+            boolean takesUsed)
             throws RequestException {
         Bucket bucket = site.metadata().again(given);
         if (wanted.isEmpty() && of(bucket).configured().isEmpty()) {
@@ -140,6 +142,7 @@ public final class Replications implements Measured {
                     RequestError.INVALID_REQUEST,
                     "Versioning must be 'Enabled' on the bucket to apply a replication configuration");
         }
+        site.owners().prepare();
         List<ReplicationDestination> known = of(bucket).destinations();
         List<ReplicationDestination> destinations = new ArrayList<>();
         List<ReplicationDestination> added = new ArrayList<>();
@@ -160,11 +163,30 @@ public final class Replications implements Measured {
         }
         // Two buckets that choose at the same time may take the same lane, and at least one of them then sees that.
         Set<Integer> taken = lanesOf(bucket, added);
+        claim(bucket, added, takesUsed);
         while (true) {
             int lane = store(bucket, destinations, replaced, taken);
             taken = lanesOf(bucket, added);
             if (lane == 0 || !taken.contains(lane)) {
                 return;
+            }
+        }
+    }
+
+    /** The claims precede the rules, so no rule exists without one. All checks precede the claims, so a refusal leaves none. */
+    private void claim(Bucket bucket, List<ReplicationDestination> added, boolean takesUsed) throws RequestException {
+        for (ReplicationDestination one : takesUsed ? List.<ReplicationDestination>of() : added) {
+            try {
+                site.owners().requireUnused(bucket.owner(), one.bucket());
+            } catch (RemoteException e) {
+                throw unusable(one.bucket(), e);
+            }
+        }
+        for (ReplicationDestination one : added) {
+            try {
+                site.owners().claim(bucket.owner(), one.bucket());
+            } catch (RemoteException e) {
+                throw unusable(one.bucket(), e);
             }
         }
     }

@@ -6,6 +6,7 @@ import io.coffer.gateway.core.outbound.WebClient;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -37,6 +38,15 @@ public record Remote(
 
     public boolean isOpenTo(AccountId account) {
         return accounts.contains(account.value()) || accounts.contains(EVERYONE);
+    }
+
+    /** Whether an endpoint has the same host and port. The usual ports of HTTP and HTTPS count as one. */
+    public boolean isAt(String other) {
+        return server(endpoint).equals(server(other));
+    }
+
+    private static String server(String endpoint) {
+        return endpoint.toLowerCase(Locale.ROOT).replaceAll("^https?://|\\.?(:80|:443)?$|\\.(?=:)", "");
     }
 
     /** Whether the two differ at most in their accounts and their bandwidth. */

@@ -4,6 +4,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestError;
@@ -37,6 +38,7 @@ public final class Remotes implements AutoCloseable {
     private final OutboundGuard guard;
     private final NamedValue<List<Remote>, RequestException> stored;
     private final Map<String, RemoteClient> clients = new ConcurrentHashMap<>();
+    private final RemoteClaims claims;
     private volatile @Nullable Cached cached;
 
     private record Cached(List<Remote> all, long readNanos) {}
@@ -46,6 +48,26 @@ public final class Remotes implements AutoCloseable {
         this.sealer = sealer;
         this.guard = guard;
         stored = new NamedValue<>(metadata, ValueNames.REMOTES, List.of(), Remotes::decode, Remotes::encode);
+        claims = new RemoteClaims(metadata, this);
+    }
+
+    public RemoteClaims claims() {
+        return claims;
+    }
+
+    /** Whether two names may mean the same bucket. Remotes can share an endpoint, and a store can ignore the case of a name. */
+    public boolean areSame(RemoteBucket one, RemoteBucket other) throws RequestException {
+        if (!one.bucket().equalsIgnoreCase(other.bucket())) {
+            return false;
+        }
+        if (one.remote().equals(other.remote())) {
+            return true;
+        }
+        Optional<Remote> first = find(one.remote());
+        return first.isPresent()
+                && find(other.remote())
+                        .filter(second -> second.isAt(first.get().endpoint()))
+                        .isPresent();
     }
 
     /** All remotes as they are stored now, by name. */

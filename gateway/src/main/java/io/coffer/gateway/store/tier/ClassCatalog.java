@@ -43,6 +43,12 @@ public final class ClassCatalog {
         return all;
     }
 
+    /** All classes as they were stored at most two seconds ago. */
+    public List<StorageClass> recent() throws RequestException {
+        Cached known = cached;
+        return known != null && System.nanoTime() - known.readNanos() < CACHED_FOR.toNanos() ? known.all() : all();
+    }
+
     /** The place of a tier never changes, so a cached definition of any age will do. */
     Optional<StorageClass> withId(VolumeId id) throws RequestException {
         Cached known = cached;

@@ -304,6 +304,9 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             F         PUT remotes/r {}
             F         DELETE remotes/r
             FO        POST remotes/r/test
+            FOR       GET remote-buckets
+            F         PUT remotes/r/buckets/copy {}
+            F         DELETE remotes/r/buckets/copy
             FOR       GET pair
             F         PUT pair {}
             FO        POST pair/verify

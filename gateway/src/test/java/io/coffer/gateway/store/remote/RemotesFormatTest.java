@@ -14,6 +14,18 @@ final class RemotesFormatTest {
             new Remote("dr", "https://s3.example.com", "eu-1", false, "", List.of("*"), 1 << 20, "KEY", "AQID"));
 
     @Test
+    void claimsKeepTheirStoredFormAndTheirPage() {
+        String stored = """
+                [{"remote":"dr","endpoint":"https://s3.example.com","bucket":"Copy","accounts":["000000000002"]}]""";
+        List<RemoteClaim> claims =
+                List.of(new RemoteClaim("dr", "https://s3.example.com", "Copy", List.of("000000000002")));
+        assertThat(StandardCharsets.UTF_8.decode(RemoteClaims.encode(claims)).toString())
+                .isEqualTo(stored);
+        assertThat(RemoteClaims.decode(StandardCharsets.UTF_8.encode(stored))).isEqualTo(claims);
+        assertThat(RemoteClaims.pageOf("Copy")).isEqualTo(53);
+    }
+
+    @Test
     void remotesKeepTheirStoredForm() {
         assertThat(StandardCharsets.UTF_8.decode(Remotes.encode(REMOTES)).toString())
                 .isEqualTo(STORED);

@@ -4,6 +4,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
+import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.metadata.tier.TierUsage;
 import io.coffer.gateway.api.admin.route.Access;
@@ -17,6 +18,7 @@ import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.StorageClasses;
+import io.coffer.gateway.feature.replication.link.DestinationOwners;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.remote.RemoteException;
@@ -40,6 +42,7 @@ public final class TierRoutes {
     private final MetadataService metadata;
     private final Tiers tiers;
     private final Remotes remotes;
+    private final DestinationOwners owners;
     private final Protections protections;
     private final ProtectionOperations policies;
 
@@ -98,6 +101,7 @@ public final class TierRoutes {
         this.metadata = parts.metadata();
         this.tiers = parts.tiers();
         this.remotes = parts.remotes();
+        this.owners = parts.replications().site().owners();
         this.protections = parts.protections();
         this.policies = new ProtectionOperations(parts, reach);
     }
@@ -275,6 +279,12 @@ public final class TierRoutes {
 
     private void requireFree(StorageClass.Tier place, boolean takeOver)
             throws AdminException, RemoteException, RequestException {
+        if (owners.isOfCustomer(new RemoteBucket(place.remote(), place.bucket()))) {
+            throw new AdminException(
+                    409,
+                    "InUse",
+                    "the bucket belongs to an account, which 'coffer admin remote buckets' names; choose another one, or free it");
+        }
         Optional<TierOwner> owner = tiers.ownerOf(place);
         boolean isOurs = owner.isPresent()
                 && tiers.classes().all().stream()

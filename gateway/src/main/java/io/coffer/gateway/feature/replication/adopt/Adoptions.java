@@ -133,6 +133,13 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
                 replications.of(bucket).destinations().stream()
                         .noneMatch(one -> one.bucket().equals(source)),
                 "The bucket is replicated to " + source + ".");
+        site.owners().prepare();
+        try {
+            site.owners().requireOpen(bucket.owner(), source);
+        } catch (RemoteException e) {
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST, "The source " + source + " cannot be used: " + e.getMessage());
+        }
         ForeignBucket old = new ForeignBucket(site.remotes().client(source.remote()), source.bucket());
         require(!site.identityOf(bucket).equals(CofferLink.identityOf(old)), "The old bucket is this bucket itself.");
         Versioning versioning = versioningOf(old);
@@ -152,6 +159,7 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
         require(
                 !writeBack || mayWrite(old),
                 "The key of the remote may not write to " + source + ". Allow that, or give --one-way.");
+        site.owners().claim(bucket.owner(), source);
         if (versioning != Versioning.UNVERSIONED && bucket.versioning() != Versioning.ENABLED) {
             buckets.set(bucket, new BucketSetting.Versions(versioning));
         }

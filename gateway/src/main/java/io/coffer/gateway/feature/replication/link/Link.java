@@ -47,9 +47,11 @@ public interface Link {
             }
             return new CofferLink(site, bucket, destination, new PairedPeer(client, bucket));
         }
-        if (destination.kind() != ReplicationDestination.Kind.WRITE_BACK
-                && !client.remote().isOpenTo(bucket.owner())) {
-            throw new RemoteException("there is no remote '" + to.remote() + "' for the bucket's account");
+        if (destination.kind() != ReplicationDestination.Kind.WRITE_BACK) {
+            if (!client.remote().isOpenTo(bucket.owner())) {
+                throw new RemoteException("there is no remote '" + to.remote() + "' for the bucket's account");
+            }
+            site.owners().requireOpen(bucket.owner(), to);
         }
         return destination.kind() == ReplicationDestination.Kind.COFFER
                 ? new CofferLink(site, bucket, destination, Peer.remote(client, to.bucket()))

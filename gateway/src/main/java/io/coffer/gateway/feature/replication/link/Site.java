@@ -23,6 +23,10 @@ public record Site(
         SwitchSource switches,
         Remotes remotes,
         ClassCatalog classes) {
+    public DestinationOwners owners() {
+        return new DestinationOwners(this);
+    }
+
     /** A text that differs between any two buckets of any clusters. */
     public String identityOf(Bucket bucket) throws RequestException {
         return metadata.clusterId() + ":" + bucket.id().value();

@@ -1,0 +1,212 @@
+package io.coffer.gateway.feature.replication.link;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.account.AccountQuery;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketsReply;
+import io.coffer.common.metadata.replica.RemoteBucket;
+import io.coffer.common.metadata.replica.ReplicationDestination;
+import io.coffer.common.metadata.tier.StorageClass;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.Refusals;
+import io.coffer.gateway.store.remote.Remote;
+import io.coffer.gateway.store.remote.RemoteClaim;
+import io.coffer.gateway.store.remote.RemoteClaims;
+import io.coffer.gateway.store.remote.RemoteClient;
+import io.coffer.gateway.store.remote.RemoteException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps apart the accounts that share a remote, whose key reaches the buckets of them all. From cluster version 7, a bucket there belongs to the first
+ * account that uses it, until an operator decides otherwise. Thread-safe; blocks.
+ */
+public record DestinationOwners(Site site) {
+    /** A rule or a write-back that leads to a bucket of a remote. */
+    public record Use(Bucket source, RemoteBucket place) {}
+
+    /** Throws if the bucket of a remote belongs to other accounts or to a tier. */
+    public void requireOpen(AccountId account, RemoteBucket place) throws RemoteException, RequestException {
+        List<String> owners = claims().ownersOf(place);
+        if ((!owners.isEmpty() && !owners.contains(account.value())) || (isOfTier(place) && !isRoot(account))) {
+            throw taken();
+        }
+    }
+
+    /** Throws if an account may not take a bucket without an operator, because its objects could be those of somebody else. */
+    public void requireUnused(AccountId account, RemoteBucket place) throws RemoteException, RequestException {
+        if (!isOwnable(place) || !prepare() || claims().ownersOf(place).contains(account.value())) {
+            return;
+        }
+        RemoteClient client = site.remotes().client(place.remote());
+        if (isShared(client.remote(), account) && !isRoot(account) && !isEmpty(client, place.bucket())) {
+            throw taken();
+        }
+    }
+
+    /** Gives a free bucket to an account, and throws if it belongs to others. Of several accounts that try at once, one succeeds. */
+    public void claim(AccountId account, RemoteBucket place) throws RemoteException, RequestException {
+        if (isOwnable(place)
+                && prepare()
+                && !claims().change(place, owners -> owners.isEmpty() ? List.of(account.value()) : owners)
+                        .contains(account.value())) {
+            throw taken();
+        }
+    }
+
+    /** @param accounts the ids of the only owners from now on; none to free the bucket */
+    public void assign(RemoteBucket place, List<String> accounts) throws RequestException {
+        if (!prepare()) {
+            throw new RequestException(
+                    RequestError.UPGRADE_UNFINISHED,
+                    "The owners of destinations wait for 'coffer admin upgrade finish'.");
+        }
+        claims().change(place, _ -> accounts);
+    }
+
+    public List<RemoteClaim> all() throws RequestException {
+        return prepare() ? claims().all() : List.of();
+    }
+
+    /** Whether the bucket belongs to an account other than the root account. */
+    public boolean isOfCustomer(RemoteBucket place) throws RequestException {
+        prepare();
+        for (String owner : claims().ownersOf(place)) {
+            if (!isRoot(new AccountId(owner))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether a tier keeps its objects in the bucket. */
+    public boolean isOfTier(RemoteBucket place) throws RequestException {
+        for (StorageClass defined : site.classes().recent()) {
+            StorageClass.Tier tier = defined.tier();
+            if (tier != null && site.remotes().areSame(place, new RemoteBucket(tier.remote(), tier.bucket()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Reads all buckets of the cluster. */
+    public List<Use> uses() throws RequestException {
+        List<Use> uses = new ArrayList<>();
+        for (String after = ""; after != null; ) {
+            BucketsReply page = site.subscriptions().buckets().list(null, "", after, "", Query.MAX_PAGE);
+            for (Bucket bucket : page.buckets()) {
+                site.subscriptions().of(bucket).replication().destinations().stream()
+                        .map(ReplicationDestination::bucket)
+                        .filter(DestinationOwners::isOwnable)
+                        .forEach(place -> uses.add(new Use(bucket, place)));
+            }
+            after = page.truncated() ? page.buckets().getLast().qualifiedName() : null;
+        }
+        return uses;
+    }
+
+    /**
+     * Returns whether the cluster version has claims. The first call at that version gives each destination to all accounts that replicate to it, so it must
+     * precede the removal of a rule.
+     */
+    public boolean prepare() throws RequestException {
+        if (!site.metadata().hasReached(KnownVersions.EVENT_HOLDS)) {
+            return false;
+        }
+        if (!claims().areComplete()) {
+            Map<String, List<Use>> byName = uses().stream()
+                    .collect(Collectors.groupingBy(use -> use.place().bucket().toLowerCase(Locale.ROOT)));
+            for (List<Use> namesakes : byName.values()) {
+                claimAll(namesakes);
+            }
+            claims().noteComplete();
+        }
+        return true;
+    }
+
+    /** A bucket gets all its accounts in one step, so that no rule is refused meanwhile, and a repetition changes nothing. */
+    private void claimAll(List<Use> namesakes) throws RequestException {
+        for (RemoteBucket place : namesakes.stream().map(Use::place).distinct().toList()) {
+            List<String> accounts = new ArrayList<>();
+            for (Use use : namesakes) {
+                if (site.remotes().areSame(place, use.place())) {
+                    accounts.add(use.source().owner().value());
+                }
+            }
+            claims().change(
+                            place,
+                            owners -> owners.isEmpty()
+                                    ? accounts.stream().distinct().sorted().toList()
+                                    : owners);
+        }
+    }
+
+    /** A local destination must have the owner of its source, and a pair connects only the two halves of one bucket. */
+    public static boolean isOwnable(RemoteBucket place) {
+        return !place.isLocal() && !place.isPaired();
+    }
+
+    /** Whether another account may use the key of this remote, under any name. */
+    private boolean isShared(Remote remote, AccountId account) throws RequestException {
+        return site.remotes().all().stream()
+                .filter(other ->
+                        other.isAt(remote.endpoint()) && other.accessKey().equals(remote.accessKey()))
+                .flatMap(other -> other.accounts().stream())
+                .anyMatch(other -> !other.equals(account.value()));
+    }
+
+    /** A bucket that the key may not list does not count as empty. */
+    private static boolean isEmpty(RemoteClient client, String bucket) throws RemoteException {
+        try {
+            var page = client.call(
+                    s3 -> s3.listObjectVersions(b -> b.bucket(bucket).maxKeys(1)));
+            return page.versions().isEmpty()
+                    && page.deleteMarkers().isEmpty()
+                    && !Objects.equals(page.isTruncated(), true);
+        } catch (RemoteException e) {
+            if (e.status() == RequestError.ACCESS_DENIED.status()) {
+                return false;
+            }
+            if (e.status() != RequestError.NOT_IMPLEMENTED.status()) {
+                throw e;
+            }
+            return client.call(s3 -> s3.listObjectsV2(b -> b.bucket(bucket).maxKeys(1)))
+                    .contents()
+                    .isEmpty();
+        }
+    }
+
+    public boolean isRoot(AccountId account) throws RequestException {
+        try {
+            return site.metadata()
+                    .query(new AccountQuery.GetAccount(account))
+                    .account()
+                    .root();
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.NO_SUCH_ACCOUNT) {
+                return false;
+            }
+            throw Refusals.toS3(e);
+        }
+    }
+
+    private RemoteClaims claims() {
+        return site.remotes().claims();
+    }
+
+    /** One message for all causes tells an account nothing about the others. */
+    private static RemoteException taken() {
+        return new RemoteException("the bucket there is not free for this account; choose another one,"
+                + " or have an operator run 'coffer admin remote assign'");
+    }
+}
