@@ -27,6 +27,7 @@ const PAGES: Partial<Record<Alarm["kind"], typeof HARDWARE>> = {
   EVENTS_SET_ASIDE: { label: t.open.events, path: "/events" },
   JOB_FAILING: JOBS,
   JOB_LATE: JOBS,
+  METRICS_EXPOSED: { label: t.open.quotas, path: "/quotas" },
   QUOTA_NEARLY_FULL: { label: t.open.quotas, path: "/quotas" },
   ROOT_KEY_UNUSABLE: JOBS,
   TIER_OBJECTS_UNREADABLE: { label: t.open.tiers, path: "/tiers" },

@@ -46,6 +46,7 @@ export const de: typeof en = {
     BACKUP_FAILED: "Sicherung fehlgeschlagen",
     EVENTS_SET_ASIDE: "Ereignisse zurückgestellt",
     ORPHANS_HELD: "Verwaiste Chunks zurückgehalten",
+    METRICS_EXPOSED: "Kunden in den Metriken sichtbar",
     LOCKED_VERSIONS_EXPOSED: "Gesperrte Versionen im Tier ungeschützt",
     QUOTA_NEARLY_FULL: "Kontingent fast voll",
     BUCKET_OUTGROWS_GROUP: "Bucket entwächst seiner Gruppe",

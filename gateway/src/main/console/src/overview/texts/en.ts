@@ -45,6 +45,7 @@ export const en = {
     BACKUP_FAILED: "Backup failed",
     EVENTS_SET_ASIDE: "Events set aside",
     ORPHANS_HELD: "Orphan chunks held",
+    METRICS_EXPOSED: "Customers visible in the metrics",
     LOCKED_VERSIONS_EXPOSED: "Locked versions exposed in a tier",
     QUOTA_NEARLY_FULL: "Quota nearly full",
     BUCKET_OUTGROWS_GROUP: "Bucket outgrows its group",

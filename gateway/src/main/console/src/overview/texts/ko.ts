@@ -45,6 +45,7 @@ export const ko: typeof en = {
     BACKUP_FAILED: "백업 실패",
     EVENTS_SET_ASIDE: "이벤트 보류됨",
     ORPHANS_HELD: "고아 청크 보류 중",
+    METRICS_EXPOSED: "메트릭에 고객 이름 노출",
     LOCKED_VERSIONS_EXPOSED: "계층에서 보호되지 않는 잠긴 버전",
     QUOTA_NEARLY_FULL: "할당량 거의 가득 참",
     BUCKET_OUTGROWS_GROUP: "버킷이 그룹 한도 초과",

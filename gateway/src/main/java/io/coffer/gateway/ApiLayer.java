@@ -332,7 +332,6 @@ final class ApiLayer {
                 features.pairs,
                 parts.readiness(),
                 parts.copied(),
-                parts.metrics(),
                 parts.authority(),
                 settings.version(),
                 parts.clock(),

@@ -16,6 +16,7 @@ import io.coffer.gateway.feature.event.BucketEvents;
 import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.health.HardwareInventory;
+import io.coffer.gateway.feature.health.PublicMetrics;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.inventory.Inventories;
@@ -145,6 +146,10 @@ final class FeatureLayer {
                 history,
                 quotaSurvey::atSoftLevel,
                 store.tiers,
+                new PublicMetrics(
+                        metadata,
+                        parts.metrics(),
+                        !settings.console().metricsFrom().isEmpty()),
                 clock));
         alarmDelivery = new AlarmDelivery(parts.alarms(), health::latest, metadata, inspection.peers(), clock);
         branding = new StoredBranding(metadata, clock);

@@ -38,14 +38,16 @@ final class RateLimitedPathsIT {
         for (int i = 0; i < SIZE; i++) {
             object[i] = (byte) ('a' + random.nextInt(4));
         }
-        Map<String, String> hosts = Map.of(
+        Map<String, String> settings = Map.of(
                 "COFFER_S3_DOMAINS",
                 "example.test",
                 "COFFER_DELIVERY_HOSTS",
                 "{bucket}.cdn.{domain}",
                 "COFFER_WEBSITE_HOSTS",
-                "{bucket}.web.{domain}");
-        try (StoreProcess process = StoreProcess.start(List.of(directory), hosts);
+                "{bucket}.web.{domain}",
+                "COFFER_ADMIN_CONSOLE_METRICS_FROM",
+                "127.0.0.0/8");
+        try (StoreProcess process = StoreProcess.start(List.of(directory), settings);
                 Store store =
                         new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
                 Store owner = store.newAccount();

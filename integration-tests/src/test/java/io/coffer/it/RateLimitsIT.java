@@ -8,6 +8,7 @@ import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -36,7 +37,8 @@ final class RateLimitsIT {
 
     @Test
     void aTenantIsHeldToItsLimitsThroughAnyGateways(@TempDir Path directory) throws Exception {
-        try (ClusterProcesses started = ClusterProcesses.start(directory, 1, 3, 3);
+        try (ClusterProcesses started = ClusterProcesses.start(
+                        directory, Map.of("COFFER_ADMIN_CONSOLE_METRICS_FROM", "127.0.0.0/8"), 1, 3, 3);
                 Store neighbour = started.client()) {
             cluster = started;
             foundTenant();

@@ -18,6 +18,7 @@ import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.config.SftpConfig;
 import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
+import io.coffer.gateway.access.browser.ConsoleSettings;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.http.Header;
@@ -331,11 +332,15 @@ final class SmallCluster implements AutoCloseable {
 
     private GatewayConfig gateway(String token) {
         GatewayConfig defaults = new GatewayConfig();
+        ConsoleSettings console = new ConsoleSettings();
         return new GatewayConfig(
                 node("gate", token),
                 defaults.s3().withAddress(s3Address),
                 "",
-                new ServerConfig.Admin(gatewayAdmin),
+                new ServerConfig.Admin(
+                        gatewayAdmin,
+                        new ConsoleSettings(
+                                "", console.sessionLife(), console.sessionLimit(), List.of("127.0.0.0/8", "::1"))),
                 defaults.tls(),
                 readFiles,
                 DataSize.ofBytes(0),

@@ -4,9 +4,11 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.account.AccountCommand.CreateAccount;
 import io.coffer.common.metadata.account.AccountQuery.ListAccounts;
+import io.coffer.common.metadata.value.NamedValue;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -35,6 +37,8 @@ final class RootAccount {
         if (existing.isPresent()) {
             return existing.get();
         }
+        // The mark precedes the account, so that an interrupted first start cannot leave a store without it.
+        NamedValue.ofText(calls.systemGroup(), ValueNames.PRIVATE_METRICS).replace(0, "true");
         byte[] canonicalId = new byte[CANONICAL_ID_BYTES];
         random.nextBytes(canonicalId);
         String id = "%012d".formatted(random.nextLong(1, ACCOUNT_IDS));

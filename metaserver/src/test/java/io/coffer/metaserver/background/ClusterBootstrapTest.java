@@ -14,6 +14,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
@@ -21,6 +22,7 @@ import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -68,6 +70,15 @@ final class ClusterBootstrapTest {
             }
         }
         return ready;
+    }
+
+    @Test
+    void aNewStoreKeepsCustomersOutOfItsMetrics() throws Exception {
+        bootstrap.run(CLUSTER, NODE, disks(1), "replica-1");
+
+        assertThat(metadata.ask(new ClusterQuery.GetDocument(ValueNames.PRIVATE_METRICS))
+                        .value())
+                .isEqualTo(StandardCharsets.UTF_8.encode("true"));
     }
 
     @Test

@@ -44,6 +44,7 @@ final class ChangedBehaviour {
         }
         if (clusterVersion == KnownVersions.DISK_FAULTS) {
             changes.ofLockedVersions(check.path("stoppingRules"));
+            changes.ofRemotesAndMetrics(check.has("stoppingRules"));
         }
         if (clusterVersion < KnownVersions.EVENT_HOLDS && changes.isCluster()) {
             changes.add(
@@ -130,6 +131,27 @@ final class ChangedBehaviour {
                     "after 'upgrade finish', the lifecycle rules %s no longer move locked versions to their tiers."
                             + remedy);
         }
+    }
+
+    /** @param upgraded whether the server has release 0.4.0, which itself warns of its metrics */
+    private void ofRemotesAndMetrics(boolean upgraded) throws AdminFailure {
+        String release = "0.4.0";
+        addNamed(
+                release,
+                names("name", ChangedBehaviour::isShared, "remotes"),
+                "after 'upgrade finish', a tenant's new rule to the shared remotes %s needs an empty bucket, or one that you have assigned."
+                        + " Check 'coffer admin remote buckets' then for buckets of several accounts");
+        if (!upgraded) {
+            add(
+                    release,
+                    "new stores name no customers at /metrics, but this one still names those with quotas or rate limits to everybody."
+                            + " List your monitoring hosts in admin.console.metrics-from, unless you have done so");
+        }
+    }
+
+    private static boolean isShared(JsonNode remote) {
+        JsonNode accounts = remote.path("accounts");
+        return accounts.size() > 1 || accounts.path(0).asString("").equals("*");
     }
 
     private boolean isCluster() {

@@ -30,6 +30,7 @@ final class UpgradeCommandTest extends AdminCommandFixture {
 
     @Test
     void theCheckTellsAClusterThatItsBucketsNeedConsentToBeCut() {
+        answers.put("GET /v1/remotes", "{\"items\":[]}");
         answers.put("GET /v1/upgrade", "{\"version\":6}");
         answers.put("GET /v1/upgrade/check", "{\"ready\":true,\"obstacles\":[],\"stoppingRules\":[]}");
         answers.put("GET /v1/status", "{\"nodes\":3}");
@@ -60,6 +61,7 @@ final class UpgradeCommandTest extends AdminCommandFixture {
 
     @Test
     void theCheckNamesTheRulesThatStopOrElseTheirTiers() {
+        answers.put("GET /v1/remotes", "{\"items\":[]}");
         answers.put("GET /v1/upgrade", "{\"version\":6}");
         answers.put("GET /v1/status", "{\"nodes\":1}");
         answers.put("GET /v1/upgrade/check", "{\"ready\":true,\"obstacles\":[]}");
@@ -71,6 +73,20 @@ final class UpgradeCommandTest extends AdminCommandFixture {
         answers.put("GET /v1/upgrade/check", "{\"ready\":true,\"stoppingRules\":[\"'old' of vault\"]}");
         assertThat(run("upgrade", "check")).isZero();
         assertThat(out.toString()).contains("the lifecycle rules 'old' of vault no longer move locked versions");
+    }
+
+    @Test
+    void theCheckWarnsOfOpenMetricsAndSharedRemotes() {
+        answers.put("GET /v1/upgrade", "{\"version\":6}");
+        answers.put("GET /v1/status", "{\"nodes\":1}");
+        answers.put("GET /v1/upgrade/check", "{\"ready\":true,\"obstacles\":[]}");
+        answers.put("GET /v1/tiers", "{\"items\":[]}");
+        answers.put("GET /v1/remotes", """
+                {"items":[{"name":"west","accounts":["*"]},{"name":"own","accounts":["root"]}]}""");
+
+        assertThat(run("upgrade", "check")).isZero();
+
+        assertThat(out.toString()).contains("admin.console.metrics-from", "shared remotes west needs");
     }
 
     @Test

@@ -12,7 +12,8 @@ import java.util.List;
  *     the S3 port. See docs/console/proxy.md
  * @param sessionLife how long a session of the console lasts unless an open page renews it
  * @param sessionLimit the time after a sign-in at which its session can no longer be renewed
- * @param metricsFrom the addresses and ranges that may read {@code /metrics}; empty allows all. Set it if tenants can reach the console
+ * @param metricsFrom the addresses and ranges that may read {@code /metrics}; empty allows all, but withholds the series that name customers. See
+ *     docs/reference/metrics.md
  */
 public record ConsoleSettings(String s3Url, Duration sessionLife, Duration sessionLimit, List<String> metricsFrom) {
     public ConsoleSettings() {

@@ -75,7 +75,7 @@ public final class AdminService implements ExchangeHandler {
 
     public AdminService(AdminParts parts) {
         this.parts = parts;
-        this.health = new HealthService(parts.readiness(), parts.metrics());
+        this.health = new HealthService(parts.readiness(), parts.health().publicMetrics()::text);
         this.senders = new AdminSenders(parts);
         this.routes = AdminRoutes.of(parts);
     }

@@ -85,6 +85,7 @@ public final class ClusterHealth implements Measured {
             History history,
             Supplier<List<QuotaUse>> quotasAtSoftLevel,
             Tiers tiers,
+            PublicMetrics publicMetrics,
             InstantSource clock) {}
 
     /** @param findings empty if the metadata cannot be reached */
@@ -219,6 +220,7 @@ public final class ClusterHealth implements Measured {
                         now),
                 parts.quotasAtSoftLevel().get(),
                 parts.tiers().losses(),
+                parts.publicMetrics().survey(),
                 OutgrownBucket.find(metadata));
         List<Alarm> alarms = findings.alarms();
         latest = alarms;
@@ -232,6 +234,10 @@ public final class ClusterHealth implements Measured {
         } catch (BackupException e) {
             return new BackupHealth(0, false, String.valueOf(e.getMessage()));
         }
+    }
+
+    public PublicMetrics publicMetrics() {
+        return parts.publicMetrics();
     }
 
     public HardwareInventory hardware() {

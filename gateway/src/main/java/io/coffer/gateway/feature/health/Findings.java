@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param copied whether every directory of a single-node deployment has a copy of the metadata; true in a cluster
  * @param overdueLock the oldest of the new locks that have waited too long; null if none has
  * @param tierLosses by the names of storage classes
+ * @param metricsNameCustomers whether the surveying gateway shows the names of customers to everybody
  */
 public record Findings(
         long millis,
@@ -54,6 +55,7 @@ public record Findings(
         Capacity capacity,
         List<QuotaUse> quotasAtSoftLevel,
         Map<String, TierState.Losses> tierLosses,
+        boolean metricsNameCustomers,
         List<OutgrownBucket> outgrownBuckets) {
     /** The most urgent come first. */
     public List<Alarm> alarms() {

@@ -36,6 +36,7 @@ final class UpkeepAlarms {
         found.tierLocks().stream().filter(TierLocks::exposes).forEach(rules::exposedLocks);
         rules.overdueLock();
         found.tierLosses().forEach(rules::tier);
+        rules.metrics();
         rules.events();
         found.quotasAtSoftLevel().forEach(rules::quota);
         found.outgrownBuckets().forEach(rules::outgrown);
@@ -81,6 +82,12 @@ final class UpkeepAlarms {
                                         Wording.count(locks.versions(), "locked version"),
                                         String.join(", ", locks.examples())),
                         "Recall the class, or give its bucket Object Lock, name it in the setting locks.tiers and take the tier over."));
+    }
+
+    private void metrics() {
+        if (found.metricsNameCustomers()) {
+            alarms.add(AlarmKind.METRICS_EXPOSED.of("/metrics", PublicMetrics.PROBLEM, PublicMetrics.REMEDY));
+        }
     }
 
     private void overdueLock() {

@@ -58,6 +58,7 @@ import io.coffer.gateway.feature.event.BucketEvents;
 import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.health.HardwareInventory;
+import io.coffer.gateway.feature.health.PublicMetrics;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.inspect.ProcessView;
@@ -131,6 +132,7 @@ abstract class AdminFixture {
     volatile boolean nodesAnswer = true;
     Optional<String> notReady = Optional.empty();
     boolean copied = true;
+    String scraped = "coffer_up 1\n";
     Optional<X509Certificate> authority = Optional.empty();
     final KeyStore masterKeys = new KeyStore(metadata, RootKeys.NONE, "us-east-1", clock, new SecureRandom());
     final BackupJobs backups = new BackupJobs(group, sealer.sealer(), clock, random);
@@ -188,6 +190,7 @@ abstract class AdminFixture {
             history,
             quotaSurvey::atSoftLevel,
             tiers,
+            new PublicMetrics(metadata, () -> this.scraped, false),
             clock));
 
     private final BucketService buckets = new BucketService(metadata, new BucketCache(metadata, clock));
@@ -315,7 +318,6 @@ abstract class AdminFixture {
                     new SecureRandom())),
             () -> notReady,
             () -> copied,
-            () -> "coffer_up 1\n",
             () -> authority,
             "1.2.3",
             clock,

@@ -33,6 +33,7 @@ import io.coffer.gateway.feature.health.Alarm;
 import io.coffer.gateway.feature.health.AlarmKind;
 import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.health.KnownCertificate;
+import io.coffer.gateway.feature.health.PublicMetrics;
 import io.coffer.gateway.store.tier.TierLocks;
 import io.coffer.gateway.store.tier.TierState;
 import io.coffer.metaserver.memory.Interceptor;
@@ -328,6 +329,29 @@ final class AlarmsTest extends AdminFixture {
                 .contains("2 lost and 1 archived");
         tiers.change(cold, state -> state.withLosses(null));
         expect();
+    }
+
+    @Test
+    void onlyAStoreOfAnEarlierReleaseNamesCustomersInItsMetrics() throws Exception {
+        expect();
+        scraped = """
+                # HELP coffer_quota_used The use
+                coffer_quota_used{kind="tenant",name="campus",resource="bytes"} 1
+                coffer_rate_limit{kind="tenant",name="campus",resource="lists"} 1
+                coffer_up 1
+                """;
+        expect(AlarmKind.METRICS_EXPOSED);
+        assertThat(unsigned("GET", "/metrics").text()).isEqualTo(scraped);
+        assertThat(ok("GET", "/v1/upgrade/check", "").get("warnings").toString())
+                .contains("admin.console.metrics-from");
+        PublicMetrics limited = new PublicMetrics(metadata, () -> scraped, true);
+        assertThat(limited.survey()).isFalse();
+
+        NamedValue.ofText(metadata, ValueNames.PRIVATE_METRICS).replace(0, "true");
+
+        expect();
+        assertThat(unsigned("GET", "/metrics").text()).isEqualTo("coffer_up 1\n");
+        assertThat(limited.text()).isEqualTo(scraped);
     }
 
     @Test

@@ -41,7 +41,8 @@ public final class ClusterRoutes {
                                 parts.metadata(),
                                 parts.copied(),
                                 parts.health()::backups,
-                                new StoppingRules(parts.metadata(), parts.buckets(), parts.tiers()))))
+                                new StoppingRules(parts.metadata(), parts.buckets(), parts.tiers()),
+                                parts.health().publicMetrics())))
                 .flatMap(List::stream)
                 .toList();
     }

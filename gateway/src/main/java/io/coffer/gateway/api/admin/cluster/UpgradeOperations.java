@@ -18,6 +18,7 @@ import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.health.PublicMetrics;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,10 +35,16 @@ final class UpgradeOperations {
     private final BooleanSupplier copied;
     private final Supplier<BackupHealth> backups;
     private final StoppingRules rules;
+    private final PublicMetrics metrics;
 
     /** @param copied whether every directory of a store of one process has a copy of the metadata */
     UpgradeOperations(
-            MetadataService metadata, BooleanSupplier copied, Supplier<BackupHealth> backups, StoppingRules rules) {
+            MetadataService metadata,
+            BooleanSupplier copied,
+            Supplier<BackupHealth> backups,
+            StoppingRules rules,
+            PublicMetrics metrics) {
+        this.metrics = metrics;
         this.rules = rules;
         this.metadata = metadata;
         this.copied = copied;
@@ -169,6 +176,9 @@ final class UpgradeOperations {
             obstacles.add("make a backup first: " + backup.problem());
         } else if (backup.lastMillis() == 0) {
             warnings.add("there is no backup of the metadata: 'coffer admin backup create' makes one");
+        }
+        if (metrics.survey()) {
+            warnings.add(PublicMetrics.PROBLEM + " " + PublicMetrics.REMEDY);
         }
         return new UpgradeCheck(obstacles.isEmpty(), obstacles, warnings, rules.find());
     }

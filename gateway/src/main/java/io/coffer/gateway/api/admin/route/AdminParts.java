@@ -57,7 +57,6 @@ import java.util.function.Supplier;
  * @param readiness why requests can't be served now; empty when they can
  * @param copied whether every directory of a store of one process has a copy of the metadata; true in a cluster
  * @param disks what a node says of its disks; empty if it doesn't answer
- * @param metrics what {@code /metrics} answers, in Prometheus' text format
  * @param authority the cluster's certificate authority; empty in a cluster of one process
  */
 public record AdminParts(
@@ -105,7 +104,6 @@ public record AdminParts(
         Pairs pairs,
         Supplier<Optional<String>> readiness,
         BooleanSupplier copied,
-        Supplier<String> metrics,
         Supplier<Optional<X509Certificate>> authority,
         String version,
         InstantSource clock,

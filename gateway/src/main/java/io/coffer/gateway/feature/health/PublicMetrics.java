@@ -1,0 +1,57 @@
+package io.coffer.gateway.feature.health;
+
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The text of {@code /metrics}, which needs no sign-in. It has the series that name customers only if the configuration limits its readers, or if an
+ * earlier release has founded the store. Thread-safe.
+ */
+public final class PublicMetrics {
+    public static final String PROBLEM =
+            "Everybody who reaches the console can read the names and the use of customers with quotas or rate limits at /metrics.";
+    public static final String REMEDY =
+            "List your monitoring hosts in the setting admin.console.metrics-from of every gateway.";
+
+    private static final Predicate<String> NAMES_CUSTOMER =
+            Pattern.compile("^(# \\w+ )?coffer_(quota|rate)_").asPredicate();
+
+    private final Supplier<String> all;
+    private final boolean limited;
+    private final NamedValue<String, RequestException> mark;
+
+    /** False until the first survey, because a scrape must not wait for the metadata. */
+    private volatile boolean open;
+
+    /**
+     * @param all in Prometheus' text format
+     * @param limited whether only listed addresses may read the metrics
+     */
+    public PublicMetrics(MetadataService metadata, Supplier<String> all, boolean limited) {
+        this.all = all;
+        this.limited = limited;
+        this.mark = NamedValue.ofText(metadata, ValueNames.PRIVATE_METRICS);
+    }
+
+    public String text() {
+        String text = all.get();
+        return limited || open
+                ? text
+                : text.lines()
+                        .filter(NAMES_CUSTOMER.negate())
+                        .map(line -> line + '\n')
+                        .collect(Collectors.joining());
+    }
+
+    /** Reads the store's mark, and returns whether everybody can read the name of a customer now. */
+    public boolean survey() throws RequestException {
+        open = !limited && mark.read().revision() == 0;
+        return open && all.get().lines().anyMatch(NAMES_CUSTOMER);
+    }
+}
