@@ -242,6 +242,7 @@ final class ArchitectureTest {
                         "EventRules",
                         "SetAsideEvent",
                         "Remotes",
+                        "RemoteClaims",
                         "TierLocks",
                         "TierOwner",
                         "TierState",
