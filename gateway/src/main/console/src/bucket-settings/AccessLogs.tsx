@@ -1,9 +1,11 @@
-import { Anchor, Autocomplete, Text } from "@mantine/core";
+import { Anchor, Autocomplete, Stack, Text } from "@mantine/core";
 import { Link } from "react-router";
+import { useAdmin } from "../api/admin";
 import { useBucket } from "../buckets/useBucket";
 import { bucketAddress, useBuckets } from "../buckets/useBuckets";
+import { LIVE } from "../inventories/reports";
 import type { Fields } from "./EditDialog";
-import { FlagField, SelectField, TextField } from "./fields";
+import { FlagField, SelectField, TextField, Warning } from "./fields";
 import { SettingCard } from "./SettingCard";
 import { inS3 } from "./stores";
 import { t } from "./texts";
@@ -29,19 +31,22 @@ export function AccessLogs() {
   return (
     <SettingCard title={t.logs} description={t.logsText} store={store} form={Form} feature="features.logging">
       {({ LoggingEnabled: { TargetBucket, TargetPrefix } = {} }) =>
-        TargetBucket ? (
-          <Anchor
-            component={Link}
-            to={bucketAddress(TargetBucket, TargetPrefix?.replace(/[^/]*$/, ""))}
-            className="wraps"
-          >
-            {TargetBucket}/{TargetPrefix}
-          </Anchor>
-        ) : (
-          <Text>{t.off}</Text>
-        )
+        TargetBucket ? <Target target={TargetBucket} prefix={TargetPrefix} /> : <Text>{t.off}</Text>
       }
     </SettingCard>
+  );
+}
+
+function Target({ target, prefix }: { target: string; prefix: string | undefined }) {
+  const params = { path: { bucket: useBucket() } };
+  const failure = useAdmin("get", "/v1/buckets/{bucket}/access-log", { params }, LIVE).data?.failure;
+  return (
+    <Stack gap="xs" className="wraps">
+      <Anchor component={Link} to={bucketAddress(target, prefix?.replace(/[^/]*$/, ""))}>
+        {target}/{prefix}
+      </Anchor>
+      {failure && <Warning>{failure}</Warning>}
+    </Stack>
   );
 }
 

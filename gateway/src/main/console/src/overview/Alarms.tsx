@@ -31,6 +31,7 @@ const PAGES: Partial<Record<Alarm["kind"], typeof HARDWARE>> = {
   QUOTA_NEARLY_FULL: { label: t.open.quotas, path: "/quotas" },
   ROOT_KEY_UNUSABLE: JOBS,
   TIER_OBJECTS_UNREADABLE: { label: t.open.tiers, path: "/tiers" },
+  WORK_STOPPED: JOBS,
   UPGRADE_UNFINISHED: { label: t.open.upgrade, path: "/system/upgrade" },
 };
 

@@ -65,12 +65,13 @@ export function IndexCard() {
         <Withheld permission={undefined} />
       ) : (
         <Loaded query={query} height={22}>
-          {({ state, objects, indexedObjects, waitingChanges }) => (
+          {({ state, objects, indexedObjects, waitingChanges, failure }) => (
             <Text>
               {state === "ready" && t.ready(indexedObjects, waitingChanges)}
               {state === "building" && t.building(Math.min(indexedObjects, objects), objects)}
               {state === "removing" && t.removing}
               {state === "off" && t.off}
+              {failure && ` ${failure}`}
             </Text>
           )}
         </Loaded>

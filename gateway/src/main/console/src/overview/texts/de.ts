@@ -45,6 +45,7 @@ export const de: typeof en = {
     BACKUP_OVERDUE: "Sicherung überfällig",
     BACKUP_FAILED: "Sicherung fehlgeschlagen",
     EVENTS_SET_ASIDE: "Ereignisse zurückgestellt",
+    WORK_STOPPED: "Arbeit mangels Berechtigung angehalten",
     ORPHANS_HELD: "Verwaiste Chunks zurückgehalten",
     METRICS_EXPOSED: "Kunden in den Metriken sichtbar",
     LOCKED_VERSIONS_EXPOSED: "Gesperrte Versionen im Tier ungeschützt",

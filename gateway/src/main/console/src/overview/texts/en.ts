@@ -44,6 +44,7 @@ export const en = {
     BACKUP_OVERDUE: "Backup overdue",
     BACKUP_FAILED: "Backup failed",
     EVENTS_SET_ASIDE: "Events set aside",
+    WORK_STOPPED: "Work stopped for lack of a right",
     ORPHANS_HELD: "Orphan chunks held",
     METRICS_EXPOSED: "Customers visible in the metrics",
     LOCKED_VERSIONS_EXPOSED: "Locked versions exposed in a tier",

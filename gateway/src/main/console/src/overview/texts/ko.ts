@@ -44,6 +44,7 @@ export const ko: typeof en = {
     BACKUP_OVERDUE: "백업 지연",
     BACKUP_FAILED: "백업 실패",
     EVENTS_SET_ASIDE: "이벤트 보류됨",
+    WORK_STOPPED: "권한이 없어 작업 중지됨",
     ORPHANS_HELD: "고아 청크 보류 중",
     METRICS_EXPOSED: "메트릭에 고객 이름 노출",
     LOCKED_VERSIONS_EXPOSED: "계층에서 보호되지 않는 잠긴 버전",

@@ -22,6 +22,8 @@ import io.coffer.gateway.access.settings.ProfileChanges;
 import io.coffer.gateway.access.settings.Profiles;
 import io.coffer.gateway.access.share.Overload;
 import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.work.WorkAuthorizer;
+import io.coffer.gateway.access.work.WorkRights;
 import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.audit.RefusalLog;
 import io.coffer.gateway.core.host.Hosts;
@@ -50,6 +52,7 @@ final class AccessLayer {
     final ClientAddresses addresses;
     final AccountKeys accounts;
     final KeystoneLogins cloud;
+    final WorkRights work;
 
     AccessLayer(Gateway.Settings settings, Gateway.Parts parts, StoreLayer store) {
         InstantSource clock = parts.clock();
@@ -74,5 +77,7 @@ final class AccessLayer {
         addresses = new ClientAddresses(settings.console(), settings.s3().baseDomains());
         accounts = new AccountKeys(metadata, parts.sealer(), parts.secrets());
         cloud = new KeystoneLogins(parts.federation(), parts.outbound(), identities, accounts, audit, clock);
+        work = new WorkAuthorizer(new WorkAuthorizer.Parts(
+                metadata, credentials, cloud.behind(signers), authorizer, facts, profiles, store.keys, clock));
     }
 }

@@ -322,6 +322,7 @@ final class ApiLayer {
                 features.usageReports,
                 features.quotas,
                 features.inventories,
+                features.accessLogs.configurations(),
                 features.searches,
                 features.branding,
                 features.events,

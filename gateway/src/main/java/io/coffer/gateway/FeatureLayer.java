@@ -87,6 +87,7 @@ final class FeatureLayer {
                 store.bucketService,
                 access.facts,
                 access.authorizer,
+                access.work,
                 access.acls,
                 store.objects,
                 access.encryption,
@@ -101,6 +102,7 @@ final class FeatureLayer {
                 store.objects,
                 access.facts,
                 access.authorizer,
+                access.work,
                 access.encryption,
                 access.profiles,
                 bucket -> LifecycleDocument.find(store.documents, bucket),
@@ -160,13 +162,18 @@ final class FeatureLayer {
                 access.encryption,
                 access.acls,
                 access.authorizer,
+                access.work,
                 access.profiles,
                 store.remotes,
                 store.tiers.classes());
         ChangeLogs logs = new ChangeLogs(metadata, store.maps, store.bucketService);
         replications = new Replications(site, logs, rateShares::ofBandwidth, parts.random());
         searches = new Searches(
-                metadata, site.subscriptions(), logs, parts.sealer().sealer());
+                metadata,
+                site.subscriptions(),
+                logs,
+                access.work,
+                parts.sealer().sealer());
         adoptions = new Adoptions(replications, logs);
         store.objects.adoptThrough(new FallThrough(site, adoptions));
         events = new BucketEvents(new BucketEvents.Parts(
@@ -174,6 +181,7 @@ final class FeatureLayer {
                 store.maps,
                 store.bucketService,
                 store.documents,
+                access.work,
                 parts.sealer().sealer(),
                 parts.outbound(),
                 access.shares,

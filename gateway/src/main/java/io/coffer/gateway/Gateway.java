@@ -40,10 +40,12 @@ import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.delivery.PurgeOrders;
 import io.coffer.gateway.feature.delivery.cache.CacheSettings;
 import io.coffer.gateway.feature.domain.DomainWatch;
+import io.coffer.gateway.feature.event.BucketEvents;
 import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.history.Sample;
 import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.inventory.Inventories;
+import io.coffer.gateway.feature.replication.Replications;
 import io.coffer.gateway.feature.usage.UsageRetention;
 import io.coffer.gateway.store.extent.RepairRequests;
 import io.coffer.gateway.store.extent.StandInRounds;
@@ -338,6 +340,14 @@ public final class Gateway implements Measured {
 
     public Inventories inventories() {
         return features.inventories;
+    }
+
+    public Replications replications() {
+        return features.replications;
+    }
+
+    public BucketEvents events() {
+        return features.events;
     }
 
     public AccessLogs accessLogs() {

@@ -8,6 +8,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
@@ -55,11 +56,14 @@ import java.time.InstantSource;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import software.amazon.awssdk.services.s3.S3Client;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Whole gateways in front of one {@link MemoryMetadata}, with a clock that the test moves. Every object is kept in the metadata. */
 public final class MemoryGateways implements AutoCloseable {
@@ -191,6 +195,11 @@ public final class MemoryGateways implements AutoCloseable {
         return new Client(account, new RequestSigner(accessKey, Secret.of(secret), "us-east-1", "s3"));
     }
 
+    /** A policy of statements in which single quotes stand for double ones. */
+    public static String policy(String statements) {
+        return ("{'Version':'2012-10-17','Statement':[" + statements + "]}").replace('\'', '"');
+    }
+
     /** The root of an account. */
     public final class Client {
         public final Account account;
@@ -237,7 +246,41 @@ public final class MemoryGateways implements AutoCloseable {
             return exchange;
         }
 
-        private FakeExchange signed(String method, String target, String body, String... headers) {
+        /** Sends a request to the admin API that must succeed, and lets the gateway's caches expire. */
+        public JsonNode manage(String method, String route, Map<String, ?> document) {
+            FakeExchange exchange = signed(
+                    method,
+                    "/v1/" + route,
+                    document.isEmpty() ? "" : JsonMapper.shared().writeValueAsString(document));
+            gateway.admin().handle(exchange);
+            assertThat(exchange.status()).as(exchange.text()).isBetween(200, 299);
+            pass(Duration.ofSeconds(2));
+            return JsonMapper.shared().readTree(exchange.text());
+        }
+
+        /** A new user of the account that may do everything in S3. */
+        public Client newUser(String name) {
+            manage("POST", "accounts/-/users", Map.of("name", name));
+            permit("users/" + name, "{'Effect':'Allow','Action':'s3:*','Resource':'*'}");
+            JsonNode key = manage("POST", "keys", Map.of("account", "-", "user", name));
+            return withKey(
+                    account,
+                    key.path("accessKey").asString(),
+                    key.path("secretKey").asString());
+        }
+
+        /** Replaces the only policy of a holder such as {@code users/ann}. */
+        public void permit(String holder, String statements) {
+            manage("PUT", "accounts/-/" + holder + "/inline-policies/only", Map.of("document", policy(statements)));
+        }
+
+        /** Suspends the account or ends that, and lets the gateway's caches expire. */
+        public void setEnabled(boolean enabled) {
+            metadata.tell(new AccountCommand.SetAccountEnabled(account.id(), enabled));
+            pass(Duration.ofSeconds(2));
+        }
+
+        public FakeExchange signed(String method, String target, String body, String... headers) {
             try {
                 byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
                 Headers.Builder plain =

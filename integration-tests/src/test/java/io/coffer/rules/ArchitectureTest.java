@@ -238,6 +238,7 @@ final class ArchitectureTest {
                         "SharedSecret",
                         "VaultClient",
                         "ClusterLayout", // It and the next ones read their own stored data.
+                        "Author",
                         "StoredInventories",
                         "EventRules",
                         "SetAsideEvent",

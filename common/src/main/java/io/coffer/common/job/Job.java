@@ -31,6 +31,7 @@ public final class Job {
     @Nullable
     Callable<Duration> lateness;
 
+    Supplier<String> stopped = () -> "";
     LongSupplier units = () -> 0;
     long unitsPerSecond = Long.MAX_VALUE;
     IntSupplier restFactor = () -> 0;
@@ -133,6 +134,13 @@ public final class Job {
     @CanIgnoreReturnValue
     public Job late(Callable<Duration> overdue) {
         lateness = overdue;
+        return this;
+    }
+
+    /** Reports the work that waits because it has lost a right, or the empty text. Any thread may ask, so the answer must be at hand. */
+    @CanIgnoreReturnValue
+    public Job stopping(Supplier<String> description) {
+        stopped = description;
         return this;
     }
 

@@ -37,6 +37,7 @@ public record JobReport(long millis, List<JobStatus> jobs) {
                             Long.toString(job.lastErrorMillis()),
                             job.lastError(),
                             Long.toString(job.lateSeconds())))
+                    .append(job.stopped().isEmpty() ? "" : "\t" + job.stopped())
                     .append('\n');
         }
         return text.toString();
@@ -67,7 +68,8 @@ public record JobReport(long millis, List<JobStatus> jobs) {
                         Long.parseLong(fields[5]),
                         Long.parseLong(fields[6]),
                         fields[7],
-                        fields.length > FIELDS ? Long.parseLong(fields[8]) : 0));
+                        fields.length > FIELDS ? Long.parseLong(fields[8]) : 0,
+                        fields.length > FIELDS + 1 ? fields[9] : ""));
             }
         }
         return new JobReport(Long.parseLong(lines.getFirst()), jobs);

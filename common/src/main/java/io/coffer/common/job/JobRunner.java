@@ -266,7 +266,8 @@ final class JobRunner {
                 current != null && state == JobStatus.State.RUNNING ? current.expectedEndMillis : 0,
                 failure.millis,
                 failure.message,
-                lateSeconds());
+                lateSeconds(),
+                job.stopped.get().replaceAll("\\p{Cc}", " "));
     }
 
     private static Duration shorter(Duration one, Duration other) {

@@ -6,6 +6,7 @@ package io.coffer.common.job;
  * @param lastRunMillis when its last step ended
  * @param lastError the last failure since the process started; empty if there was none
  * @param lateSeconds the time by which its oldest work is overdue
+ * @param stopped describes the work that waits because it has lost a right; empty if there is none
  */
 public record JobStatus(
         JobKind kind,
@@ -15,7 +16,8 @@ public record JobStatus(
         long expectedEndMillis,
         long lastErrorMillis,
         String lastError,
-        long lateSeconds) {
+        long lateSeconds,
+        String stopped) {
     /** The state of a whole job is the greatest state among its processes. */
     public enum State {
         /** Another process is the leader. */
@@ -30,6 +32,6 @@ public record JobStatus(
 
     /** Times advance in an idle cluster too, so they are no reason to store a report. The first run is one, or a working job shows as never run. */
     JobStatus withoutTimes() {
-        return new JobStatus(kind, state, Long.signum(lastRunMillis), progress, 0, 0, lastError, lateSeconds);
+        return new JobStatus(kind, state, Long.signum(lastRunMillis), progress, 0, 0, lastError, lateSeconds, stopped);
     }
 }

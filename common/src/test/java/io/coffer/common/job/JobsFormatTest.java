@@ -23,10 +23,11 @@ final class JobsFormatTest {
                             9000,
                             1200,
                             "no leader",
-                            75),
-                    new JobStatus(JobKind.RECLAIM, JobStatus.State.STANDBY, 0, Job.Amount.UNKNOWN, 0, 0, "", 0)));
+                            75,
+                            "It waits."),
+                    new JobStatus(JobKind.RECLAIM, JobStatus.State.STANDBY, 0, Job.Amount.UNKNOWN, 0, 0, "", 0, "")));
     private static final String TEXT =
-            "1700\norphan-scan\tRUNNING\t1600\t3\t8\t9000\t1200\tno leader\t75\nreclaim\tSTANDBY\t0\t0\t0\t0\t0\t\t0\n";
+            "1700\norphan-scan\tRUNNING\t1600\t3\t8\t9000\t1200\tno leader\t75\tIt waits.\nreclaim\tSTANDBY\t0\t0\t0\t0\t0\t\t0\n";
 
     @Test
     void theValuesHaveTheseNamesAndBytes() throws Exception {
@@ -47,7 +48,7 @@ final class JobsFormatTest {
 
     @Test
     void laterJobsStatesAndFieldsAreSkipped() {
-        String later = TEXT.replace("\t75", "\t75\tmore")
+        String later = TEXT.replace("It waits.", "It waits.\tmore")
                 + "tiering\tIDLE\t0\t0\t0\t0\t0\t\nrewrap\tDOZING\t0\t0\t0\t0\t0\t\n";
         assertThat(JobReport.decode(later)).isEqualTo(REPORT);
     }

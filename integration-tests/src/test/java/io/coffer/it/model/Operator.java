@@ -48,6 +48,7 @@ final class Operator {
             new Choice("quota", 2, this::setQuota),
             new Choice("compression", 1, this::switchCompression),
             new Choice("search index", 1, this::rebuildIndex),
+            new Choice("withdrawn right", 2, this::withdrawReplication),
             new Choice("backup", 1, this::backUp),
             new Choice("clock", 4, this::letTimePass));
 
@@ -187,6 +188,25 @@ final class Operator {
         if (bucket.is(Bucket.Trait.WATCHED)) {
             order("POST", bucket.route("search-index/rebuild"), Map.of());
         }
+    }
+
+    /** One direction of the replication loses a right for a moment. The act restores it, so no check and no backup sees the policy. */
+    private void withdrawReplication() {
+        Bucket bucket = Choice.any(
+                random,
+                scene.model.buckets.stream().filter(one -> one.twin != null).toList());
+        String target = "/" + bucket.name + "?policy";
+        String denial = """
+        {"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Principal": "*",
+         "Action": "s3:GetObjectVersionForReplication", "Resource": "arn:aws:s3:::%s/*"}]}""".formatted(bucket.name);
+        scene.journal.note("operator: the replication of " + bucket + " loses a right");
+        bucket.site.s3("PUT", target, denial);
+        Waits.untilNone("the replication of " + bucket + " names its missing right", () -> {
+            JsonNode status = bucket.site.list(bucket.route("replication")).getFirst();
+            return status.path("failure").asString().startsWith("Not permitted") ? "" : status.toString();
+        });
+        Waits.pause(random.nextInt(500, 2500));
+        judge("DELETE " + target + " at " + bucket.site, bucket.site.insist("DELETE", target, ""));
     }
 
     /** The model keeps the last complete backup. */

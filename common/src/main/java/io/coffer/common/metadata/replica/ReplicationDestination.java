@@ -20,6 +20,7 @@ public final class ReplicationDestination {
     private final Generation generation;
     private final String role;
     private final List<ReplicationRule> rules;
+    private final String author;
 
     public enum Kind {
         /** It keeps the ids and dates of versions. */
@@ -41,12 +42,23 @@ public final class ReplicationDestination {
     /** @param role the text of the configuration's Role, which has no effect */
     public ReplicationDestination(
             RemoteBucket bucket, Kind kind, Generation generation, String role, List<ReplicationRule> rules) {
+        this(bucket, kind, generation, role, rules, "");
+    }
+
+    private ReplicationDestination(
+            RemoteBucket bucket,
+            Kind kind,
+            Generation generation,
+            String role,
+            List<ReplicationRule> rules,
+            String author) {
         this.bucket = bucket;
         this.id = bucket.id();
         this.kind = kind;
         this.generation = generation;
         this.role = role;
         this.rules = List.copyOf(rules);
+        this.author = author;
     }
 
     public RemoteBucket bucket() {
@@ -67,6 +79,15 @@ public final class ReplicationDestination {
 
     public List<ReplicationRule> rules() {
         return rules;
+    }
+
+    /** The encoded sender of the rules; empty if none is recorded. */
+    public String author() {
+        return author;
+    }
+
+    public ReplicationDestination withAuthor(String other) {
+        return new ReplicationDestination(bucket, kind, generation, role, rules, other);
     }
 
     public String consumer() {
@@ -197,6 +218,7 @@ public final class ReplicationDestination {
                 .setGeneration(generation.millis())
                 .setResynchronised(generation.resynchronised())
                 .setRole(role)
+                .setAuthor(author)
                 .addAllRules(Messages.map(rules, ReplicationRule::toMessage))
                 .build()
                 .toByteString()
@@ -211,6 +233,7 @@ public final class ReplicationDestination {
                 m.getCoffer() ? Kind.COFFER : m.getWriteBack() ? Kind.WRITE_BACK : Kind.FOREIGN,
                 new Generation(m.getGeneration(), m.getResynchronised()),
                 m.getRole(),
-                Messages.map(m.getRulesList(), ReplicationRule::fromMessage));
+                Messages.map(m.getRulesList(), ReplicationRule::fromMessage),
+                m.getAuthor());
     }
 }

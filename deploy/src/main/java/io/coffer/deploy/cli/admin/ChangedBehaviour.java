@@ -1,6 +1,7 @@
 package io.coffer.deploy.cli.admin;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.replica.RemoteBucket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,19 @@ final class ChangedBehaviour {
         if (clusterVersion == KnownVersions.DISK_FAULTS) {
             changes.ofLockedVersions(check.path("stoppingRules"));
             changes.ofRemotesAndMetrics(check.has("stoppingRules"));
+        }
+        if (clusterVersion == KnownVersions.DISK_FAULTS) {
+            changes.addNamed(
+                    "0.4.0",
+                    changes
+                            .names(
+                                    "bucket",
+                                    one -> !one.path("destination").asString("").startsWith(RemoteBucket.PAIR + "/"),
+                                    "replication")
+                            .stream()
+                            .distinct()
+                            .toList(),
+                    "the replication of the buckets %s waits while a bucket policy, the access mode or a suspension forbids it. Run 'coffer admin replication status' after the upgrade");
         }
         if (clusterVersion < KnownVersions.EVENT_HOLDS && changes.isCluster()) {
             changes.add(

@@ -85,6 +85,14 @@ final class ListingCommands {
         }
 
         @Command(
+                name = "access-log",
+                description = "Show whether the access log of a bucket is delivered, and the reason if it is not.",
+                mixinStandardHelpOptions = true)
+        int accessLog(@Parameters(paramLabel = "NAME") String bucket) throws AdminFailure {
+            return get("buckets", bucket, "access-log");
+        }
+
+        @Command(
                 name = "split",
                 description =
                         "Cut a bucket at some keys, and wait until each part has its own metadata group. This cannot be undone, and renames and compositions across a cut are not atomic.",

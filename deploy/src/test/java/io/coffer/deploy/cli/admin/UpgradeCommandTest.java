@@ -31,6 +31,7 @@ final class UpgradeCommandTest extends AdminCommandFixture {
     @Test
     void theCheckTellsAClusterThatItsBucketsNeedConsentToBeCut() {
         answers.put("GET /v1/remotes", "{\"items\":[]}");
+        answers.put("GET /v1/replication", "{\"items\":[]}");
         answers.put("GET /v1/upgrade", "{\"version\":6}");
         answers.put("GET /v1/upgrade/check", "{\"ready\":true,\"obstacles\":[],\"stoppingRules\":[]}");
         answers.put("GET /v1/status", "{\"nodes\":3}");
@@ -67,8 +68,11 @@ final class UpgradeCommandTest extends AdminCommandFixture {
         answers.put("GET /v1/upgrade/check", "{\"ready\":true,\"obstacles\":[]}");
         answers.put("GET /v1/tiers", """
                 {"items":[{"name":"COLD","place":"r/b/"},{"name":"CODED","place":""}]}""");
+        answers.put("GET /v1/replication", """
+        {"items":[{"bucket":"photos","destination":"west/photos"},{"bucket":"other","destination":"pair/other"}]}""");
         assertThat(run("upgrade", "check")).isZero();
-        assertThat(out.toString()).contains("no longer move to the tiers COLD.");
+        assertThat(out.toString())
+                .contains("no longer move to the tiers COLD.", "the replication of the buckets photos waits");
 
         answers.put("GET /v1/upgrade/check", "{\"ready\":true,\"stoppingRules\":[\"'old' of vault\"]}");
         assertThat(run("upgrade", "check")).isZero();
@@ -81,6 +85,7 @@ final class UpgradeCommandTest extends AdminCommandFixture {
         answers.put("GET /v1/status", "{\"nodes\":1}");
         answers.put("GET /v1/upgrade/check", "{\"ready\":true,\"obstacles\":[]}");
         answers.put("GET /v1/tiers", "{\"items\":[]}");
+        answers.put("GET /v1/replication", "{\"items\":[]}");
         answers.put("GET /v1/remotes", """
                 {"items":[{"name":"west","accounts":["*"]},{"name":"own","accounts":["root"]}]}""");
 

@@ -1,9 +1,12 @@
 package io.coffer.gateway.access.auth;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.identity.IdentityChangesReply;
+import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.Lineage;
+import io.coffer.common.metadata.identity.ResolvedReply;
 import io.coffer.common.metadata.identity.Session;
 import io.coffer.common.unit.MemoryBudget;
 import io.coffer.gateway.access.share.Party;
@@ -21,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,6 +35,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -213,6 +218,20 @@ public final class ClusterCredentials implements CredentialSource {
                         () -> Optional.ofNullable(loader.session(session).credential()))
                 .filter(found -> now < found.expiresMillis())
                 .map(Credential::identity);
+    }
+
+    /**
+     * Reads a user or a role with its policies, within the same limits as the load of a key. Nothing is cached.
+     *
+     * @param entity its id; empty for the account alone
+     */
+    public <T> T resolve(AccountId account, String entity, Function<ResolvedReply, T> parser)
+            throws RefusedException, RequestException {
+        try (Turns.Turn _ = loads.enter(new Party(account.value(), ""))) {
+            ResolvedReply reply = metadata.query(
+                    new IdentityQuery.ResolveEntities(account, entity.isEmpty() ? List.of() : List.of(entity)));
+            return loader.parse(List.of(reply), () -> parser.apply(reply));
+        }
     }
 
     private @Nullable Entry believed(Object name, long now) {

@@ -97,7 +97,7 @@ final class CredentialLoader {
     }
 
     /** Long policies are parsed in a turn of the tenant that the first reply names, and beside the threads of requests. */
-    private Loaded parse(List<ResolvedReply> replies, Supplier<Loaded> parser) throws RequestException {
+    <T> T parse(List<ResolvedReply> replies, Supplier<T> parser) throws RequestException {
         long characters = replies.stream()
                 .flatMap(reply -> reply.entities().stream())
                 .flatMap(CredentialLoader::policies)

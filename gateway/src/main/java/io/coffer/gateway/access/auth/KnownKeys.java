@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the credential that a signature names, and refuses one that may not be used. */
-final class KnownKeys {
+public final class KnownKeys {
     /** The longest access key there can be, in characters; longer ones are refused without a look-up. */
     static final int MAX_ACCESS_KEY_LENGTH = 128;
 
@@ -18,7 +18,7 @@ final class KnownKeys {
 
     private final CredentialSource source;
 
-    KnownKeys(CredentialSource source) {
+    public KnownKeys(CredentialSource source) {
         this.source = source;
     }
 
@@ -58,6 +58,23 @@ final class KnownKeys {
             }
             return null;
         }
+    }
+
+    /** The signer of an authenticated request with its present rights; null if the same secret no longer signs. */
+    public Identity.@Nullable Signed holderNow(Request request, long nowMillis) throws RequestException {
+        if (!(request.identity() instanceof Identity.Signed signer)) {
+            return null;
+        }
+        Credential found = find(signer.accessKey(), token(request), nowMillis);
+        if (found == null) {
+            return null;
+        }
+        return found.signing(nowMillis).stream()
+                .map(Credential::identity)
+                .filter(holder -> holder.account().enabled()
+                        && holder.standing().lineage().equals(signer.standing().lineage()))
+                .findFirst()
+                .orElse(null);
     }
 
     private List<Credential> ofSession(String accessKey, String token, long nowMillis) throws RequestException {

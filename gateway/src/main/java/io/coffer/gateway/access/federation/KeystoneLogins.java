@@ -46,6 +46,12 @@ public final class KeystoneLogins implements Measured {
     private static final Pattern TOKEN = Pattern.compile("[\\x21-\\x7e]{1,2048}");
     private static final int MAX_REMEMBERED = 20_000;
 
+    /** The kinds of roles, as they are stored with the authors of configurations. */
+    private static final String MEMBER = "member";
+
+    private static final String READER = "reader";
+    private static final String GUEST = "guest";
+
     private final KeystoneSettings settings;
     private final KeystoneClient client;
     private final Identities identities;
@@ -190,14 +196,31 @@ public final class KeystoneLogins implements Measured {
 
     private Optional<Identity.Signed> identity(Vouched vouched, String accessKey) throws RequestException {
         return identities.credentials().holderOf(vouched.user()).map(holder -> {
-            Rights rights = holder.rights().withGranted(Granted.GUEST);
-            if (hasAny(vouched, settings.roles())) {
-                rights = rights.withGranted(Granted.MEMBER);
-            } else if (hasAny(vouched, settings.readerRoles())) {
-                rights = rights.withGranted(Granted.READER);
-            }
+            String role = hasAny(vouched, settings.roles())
+                    ? MEMBER
+                    : hasAny(vouched, settings.readerRoles()) ? READER : GUEST;
+            Rights rights = withRole(holder.rights(), role);
             return new Identity.Signed(holder.account(), accessKey, holder.principal(), rights, holder.standing());
         });
+    }
+
+    /** The kind of role that Keystone has given a sender; empty for a sender who is not from the cloud. */
+    public static String roleOf(Identity sender) {
+        List<IdentityPolicy> policies = sender.rights().policies(Match.Source.IDENTITY);
+        if (!policies.contains(Granted.GUEST)) {
+            return "";
+        }
+        return isMember(sender) ? MEMBER : policies.contains(Granted.READER) ? READER : GUEST;
+    }
+
+    /** Adds the rights of a kind of role to those of a user. */
+    public static Rights withRole(Rights own, String role) {
+        Rights rights = own.withGranted(Granted.GUEST);
+        return switch (role) {
+            case MEMBER -> rights.withGranted(Granted.MEMBER);
+            case READER -> rights.withGranted(Granted.READER);
+            default -> rights;
+        };
     }
 
     private static boolean hasAny(Vouched vouched, List<String> roles) {

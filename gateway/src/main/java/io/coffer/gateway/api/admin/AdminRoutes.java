@@ -27,6 +27,7 @@ import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.RouteTable;
 import io.coffer.gateway.api.admin.search.SearchRoutes;
 import io.coffer.gateway.api.admin.session.SessionRoutes;
+import io.coffer.gateway.api.admin.storage.AccessLogRoutes;
 import io.coffer.gateway.api.admin.storage.StorageRoutes;
 import io.coffer.gateway.api.admin.storage.TierRoutes;
 import io.coffer.gateway.api.admin.usage.StatementRoutes;
@@ -50,6 +51,7 @@ final class AdminRoutes {
         routes.addAll(QuotaRoutes.of(parts, reach));
         routes.addAll(UsageRoutes.of(parts, reach));
         routes.addAll(InventoryRoutes.of(parts, reach));
+        routes.addAll(AccessLogRoutes.of(parts, reach));
         routes.addAll(SearchRoutes.of(parts, reach));
         routes.addAll(HostRoutes.of(parts));
         routes.addAll(EventRoutes.of(parts, reach));

@@ -128,6 +128,16 @@ public final class BucketPolicy {
         }
 
         @Override
+        public boolean isComplete() {
+            return facts.isComplete();
+        }
+
+        @Override
+        public boolean knows(ConditionKey key) {
+            return facts.knows(key);
+        }
+
+        @Override
         public void pause() throws RequestException {
             facts.pause();
         }

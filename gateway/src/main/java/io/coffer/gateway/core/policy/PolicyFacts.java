@@ -16,6 +16,16 @@ public interface PolicyFacts {
         return value == null ? List.of() : List.of(value);
     }
 
+    /** Whether it {@link #knows} every key, as the facts of a request do. */
+    default boolean isComplete() {
+        return true;
+    }
+
+    /** A statement that depends on an unknown key denies nothing. In one that allows, the conditions on that key hold. */
+    default boolean knows(ConditionKey key) {
+        return true;
+    }
+
     /** Waits until the request may spend another slice of {@link Effort}. SlowDown if it may not. */
     default void pause() throws RequestException {
         Effort.restInOrder();

@@ -69,9 +69,16 @@ record Statement(
     boolean covers(Question question) throws RequestException {
         Effort.spend(Effort.OF_ENTRY, question.facts());
         return actions.contains(question.action()) != exceptActions
+                && (allows || isDecidedBy(question.facts()))
                 && (isAbout(question) != exceptResources || ignoresItsResources(question))
                 && saysWhatItExcepts(question.facts())
                 && holds(question.facts());
+    }
+
+    private boolean isDecidedBy(PolicyFacts facts) {
+        return facts.isComplete()
+                || ((!exceptPrincipals || facts.knows(new ConditionKey(ConditionKey.Name.AWS_PRINCIPAL_ARN, "")))
+                        && keys().allMatch(facts::knows));
     }
 
     /** MinIO's policies give {@code admin:} actions a bucket as their resource, although they act on none. */
@@ -108,7 +115,7 @@ record Statement(
     private boolean holds(PolicyFacts facts) throws RequestException {
         for (Condition condition : conditions) {
             Effort.spend(Effort.OF_ENTRY, facts);
-            if (!condition.holds(facts)) {
+            if (facts.knows(condition.key()) && !condition.holds(facts)) {
                 return false;
             }
         }

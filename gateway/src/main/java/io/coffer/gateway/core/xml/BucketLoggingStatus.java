@@ -8,6 +8,7 @@ import io.coffer.gateway.core.error.RequestException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ public record BucketLoggingStatus(String targetBucket, String targetPrefix, List
     private static final String TARGET_ID = "TargetId";
     private static final String SOURCE_OWNER = "SourceOwner";
     private static final String INVITED = "ByInvitation";
+    private static final String AUTHOR = "Author";
 
     /** How the objects of the log are named. It is answered as it was given, because tools compare the two. */
     public enum KeyFormat {
@@ -57,9 +59,15 @@ public record BucketLoggingStatus(String targetBucket, String targetPrefix, List
      * @param targetId tells the target from a later bucket of the same name
      * @param sourceOwner the canonical id with which each line begins
      * @param byInvitation whether it was accepted only because the target's policy or grants invite access logs
+     * @param author the encoded sender; empty if none is recorded
      */
     public record Stored(
-            BucketLoggingStatus status, String target, BucketId targetId, String sourceOwner, boolean byInvitation) {
+            BucketLoggingStatus status,
+            String target,
+            BucketId targetId,
+            String sourceOwner,
+            boolean byInvitation,
+            String author) {
         public static Stored parse(ByteBuffer document) throws RequestException {
             XmlElement root = XmlElement.parse(document, ROOT);
             XmlElement enabled = root.child(ENABLED);
@@ -71,15 +79,17 @@ public record BucketLoggingStatus(String targetBucket, String targetPrefix, List
                     root.requiredTextOf(TARGET),
                     new BucketId(Long.parseLong(root.requiredWordOf(TARGET_ID))),
                     root.requiredTextOf(SOURCE_OWNER),
-                    root.booleanOf(INVITED, false));
+                    root.booleanOf(INVITED, false),
+                    Objects.requireNonNullElse(root.textOf(AUTHOR), ""));
         }
 
         public ByteBuffer toXml() {
-            return status.write(new XmlWriter().root(ROOT))
+            XmlWriter xml = status.write(new XmlWriter().root(ROOT))
                     .element(TARGET, target)
                     .element(TARGET_ID, targetId.value())
                     .element(SOURCE_OWNER, sourceOwner)
-                    .element(INVITED, byInvitation)
+                    .element(INVITED, byInvitation);
+            return (author.isEmpty() ? xml : xml.element(AUTHOR, author))
                     .close(ROOT)
                     .document();
         }

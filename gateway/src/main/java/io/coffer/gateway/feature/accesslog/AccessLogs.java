@@ -12,7 +12,9 @@ import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.work.WorkRights;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.error.WorkStop;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.core.switches.Switches;
@@ -25,6 +27,7 @@ import io.coffer.gateway.store.object.ObjectService;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -74,6 +77,7 @@ public final class AccessLogs implements AccessLog, Measured {
             BucketService buckets,
             ResourceFacts facts,
             AccessCheck access,
+            WorkRights rights,
             AccessLists lists,
             ObjectService objects,
             ObjectEncryption encryption,
@@ -88,12 +92,10 @@ public final class AccessLogs implements AccessLog, Measured {
     AccessLogs(Parts parts, LogLedger.Room room) {
         this.parts = parts;
         this.ledger = new LogLedger(room);
-        LogTargets targets =
-                new LogTargets(parts.metadata(), parts.facts(), parts.access(), parts.lists(), parts.profiles());
+        LogTargets targets = new LogTargets(parts);
         this.uploads = new LogUploads(
                 parts.objects(), parts.encryption(), targets, parts.metadata().idClock(), parts.random());
-        this.configurations =
-                new LogConfigurations(parts.metadata(), parts.documents(), parts.buckets(), targets, uploads);
+        this.configurations = new LogConfigurations(parts.metadata(), parts.buckets(), targets, uploads);
     }
 
     public LogConfigurations configurations() {
@@ -159,13 +161,16 @@ public final class AccessLogs implements AccessLog, Measured {
         // Platform threads, because they read and delete files of the spool, whose disk may hang.
         ExecutorService shippers = Executors.newFixedThreadPool(AT_A_TIME, new NamedThreads("access-log"));
         Scheduler.Running jobs = scheduler.start(
-                Job.every(JobKind.ACCESS_LOG_DELIVERY, TICK, () -> tick(shippers, false)),
+                Job.every(JobKind.ACCESS_LOG_DELIVERY, TICK, () -> tick(shippers, false))
+                        .stopping(this::stopped),
                 sweeper().job(share));
         return () -> {
             try {
                 jobs.close();
                 long end = System.nanoTime() + LAST_CHANCE.toNanos();
-                while (!streams.isEmpty() && end - System.nanoTime() > 0) {
+                while (streams.values().stream()
+                                .anyMatch(stream -> stream.stop().isEmpty())
+                        && end - System.nanoTime() > 0) {
                     tick(shippers, true);
                     Thread.sleep(LAST_TICKS);
                 }
@@ -202,6 +207,18 @@ public final class AccessLogs implements AccessLog, Measured {
         } catch (IOException e) {
             LOG.warn("the lines of an access log in {} wait for the next start: {}", file, e.getMessage());
         }
+    }
+
+    /** Describes the logs whose lines wait for a right. */
+    String stopped() {
+        TreeMap<String, String> reasons = new TreeMap<>();
+        for (LogStream stream : streams.values()) {
+            String stop = stream.stop();
+            if (!stop.isEmpty()) {
+                reasons.put(stream.route.source(), stop);
+            }
+        }
+        return WorkStop.summary(reasons);
     }
 
     LogSweeper sweeper() {

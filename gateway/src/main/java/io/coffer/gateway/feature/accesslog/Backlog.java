@@ -39,6 +39,9 @@ final class Backlog {
     /** Whether batches are in memory that neither the target nor the disk has taken. */
     private boolean stuck;
 
+    /** Whether the lines wait for a right, which may take very long. */
+    private boolean stopped;
+
     /** Lines of one day that stay together. Its mutable fields are guarded by the backlog's lock. */
     static final class Batch {
         final long day;
@@ -64,7 +67,8 @@ final class Backlog {
     synchronized void add(byte[] line, long day) {
         // A route that has used up its share of the disk must not go on to fill the memory that all routes share.
         boolean overShare = diskBytes + Spool.cost(line.length) > ledger.room().diskBytesOfBucket();
-        if (overShare || !ledger.takeMemory(line.length, stuck)) {
+        boolean crowds = stopped && ledger.diskBytes() > ledger.room().diskBytes() / 2;
+        if (overShare || crowds || !ledger.takeMemory(line.length, stuck)) {
             ledger.countDropped(LogLedger.Loss.FULL, 1);
             return;
         }
@@ -74,6 +78,11 @@ final class Backlog {
         growing.writeBytes(line);
         growingCount++;
         growingDay = day;
+    }
+
+    /** A stopped route takes no lines while half of the disk is used, so that the other routes keep room. */
+    synchronized void setStopped(boolean now) {
+        stopped = now;
     }
 
     /** Takes over a file that an earlier run of the gateway has left. */

@@ -4,9 +4,10 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.error.WorkStop;
 import io.coffer.gateway.core.xml.BucketLoggingStatus;
-import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketService;
 import java.nio.ByteBuffer;
@@ -21,19 +22,15 @@ public final class LogConfigurations {
     private static final Logger LOG = LoggerFactory.getLogger(LogConfigurations.class);
 
     private final MetadataService metadata;
-    private final BucketDocuments documents;
+
     private final BucketService changes;
     private final LogTargets targets;
     private final LogUploads uploads;
 
-    LogConfigurations(
-            MetadataService metadata,
-            BucketDocuments documents,
-            BucketService changes,
-            LogTargets targets,
-            LogUploads uploads) {
+    LogConfigurations(MetadataService metadata, BucketService changes, LogTargets targets, LogUploads uploads) {
+
         this.metadata = metadata;
-        this.documents = documents;
+
         this.changes = changes;
         this.targets = targets;
         this.uploads = uploads;
@@ -41,8 +38,19 @@ public final class LogConfigurations {
 
     /** Null if the bucket has no logging. */
     public BucketLoggingStatus.@Nullable Stored find(Bucket bucket) throws RequestException {
-        return documents.find(
-                bucket, DocumentKind.LOGGING, BucketLoggingStatus.Stored.class, BucketLoggingStatus.Stored::parse);
+        return targets.stored(bucket);
+    }
+
+    /** The reason why a line of the bucket's log could not be delivered now; empty if it could. */
+    public String failure(Bucket bucket, BucketLoggingStatus.Stored logging) throws RequestException {
+        try {
+            targets.require(LogRoute.of(bucket, logging), metadata.idClock().millis());
+            return "";
+        } catch (RequestException e) {
+            return e.error() == RequestError.INVALID_TARGET_BUCKET_FOR_LOGGING
+                    ? String.valueOf(e.getMessage())
+                    : WorkStop.reasonOf(e);
+        }
     }
 
     /** Switches logging on, or sends it elsewhere, if the request's sender may. */

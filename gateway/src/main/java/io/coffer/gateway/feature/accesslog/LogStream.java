@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.accesslog;
 
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.error.WorkStop;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,6 +37,10 @@ final class LogStream {
     private volatile long intervalMillis;
     private volatile LogUploads.@Nullable Open open;
     private volatile long failedAtMillis;
+    private volatile String stop = "";
+
+    /** The time at which the target was last found to take the log. */
+    private long checkedMillis;
 
     /** The last trouble that was logged, so that it is logged only once. Empty while all is well. */
     private String trouble = "";
@@ -56,6 +61,11 @@ final class LogStream {
     /** Sets how long the objects that are begun from now on take lines. At first they are due at once. */
     void deliverEvery(Duration interval) {
         intervalMillis = interval.toMillis();
+    }
+
+    /** The reason why lines wait for a right; empty if none do. */
+    String stop() {
+        return stop;
     }
 
     boolean isIdle() {
@@ -84,10 +94,14 @@ final class LogStream {
             while (backlog.isBehind()) {
                 storeOldest();
             }
+            setStop("");
             if (isDue(last)) {
                 complete();
             }
         } catch (RequestException | IOException e) {
+            if (e instanceof RequestException refusal && WorkStop.is(refusal)) {
+                setStop(String.valueOf(e.getMessage()));
+            }
             failed("waits: " + e.getMessage());
         } catch (RuntimeException e) {
             failed("waits: " + e);
@@ -95,6 +109,11 @@ final class LogStream {
         } finally {
             shipping.set(false);
         }
+    }
+
+    private void setStop(String reason) {
+        stop = reason;
+        backlog.setStopped(!reason.isEmpty());
     }
 
     /** Takes some of the oldest batches out of the backlog, unless it throws. */
@@ -150,6 +169,10 @@ final class LogStream {
             complete();
             current = uploads.begin(route, day, clock.millis() + intervalMillis);
             open = current;
+            checkedMillis = clock.millis();
+        } else if (Math.abs(clock.millis() - checkedMillis) >= RETRY_MILLIS) {
+            uploads.requireTarget(route, current.dueMillis());
+            checkedMillis = clock.millis();
         }
         return current;
     }

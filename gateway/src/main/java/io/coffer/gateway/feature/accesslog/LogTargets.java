@@ -4,6 +4,7 @@ import io.coffer.common.metadata.bucket.AccessControlList;
 import io.coffer.common.metadata.bucket.AccessControlList.Grantee;
 import io.coffer.common.metadata.bucket.AccessControlList.Permission;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.access.auth.ServiceWrite;
 import io.coffer.gateway.access.grants.AccessLists;
@@ -11,15 +12,20 @@ import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.access.work.Author;
+import io.coffer.gateway.access.work.Need;
+import io.coffer.gateway.access.work.WorkRights;
 import io.coffer.gateway.core.acl.NamedGrant;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.error.WorkStop;
 import io.coffer.gateway.core.header.Keys;
 import io.coffer.gateway.core.policy.Verdict;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.core.xml.AccessControlPolicy;
 import io.coffer.gateway.core.xml.BucketLoggingStatus;
+import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,22 +46,27 @@ final class LogTargets {
     private static final String MISSING = "The target bucket for logging does not exist";
 
     private final MetadataService metadata;
+    private final BucketDocuments documents;
     private final ResourceFacts facts;
     private final AccessCheck access;
+    private final WorkRights rights;
     private final AccessLists lists;
     private final SwitchSource switches;
 
-    LogTargets(
-            MetadataService metadata,
-            ResourceFacts facts,
-            AccessCheck access,
-            AccessLists lists,
-            SwitchSource switches) {
-        this.metadata = metadata;
-        this.facts = facts;
-        this.access = access;
-        this.lists = lists;
-        this.switches = switches;
+    LogTargets(AccessLogs.Parts parts) {
+        this.metadata = parts.metadata();
+        this.documents = parts.documents();
+        this.facts = parts.facts();
+        this.access = parts.access();
+        this.rights = parts.rights();
+        this.lists = parts.lists();
+        this.switches = parts.profiles();
+    }
+
+    /** Null if the bucket has no logging. */
+    BucketLoggingStatus.@Nullable Stored stored(Bucket bucket) throws RequestException {
+        return documents.find(
+                bucket, DocumentKind.LOGGING, BucketLoggingStatus.Stored.class, BucketLoggingStatus.Stored::parse);
     }
 
     /** Checks what a client asks for, and returns what is to be stored. */
@@ -78,7 +89,7 @@ final class LogTargets {
         String owner = lists.canonicalOwner(source, request);
         BucketLoggingStatus status = asked.withGrants(grants(asked, target, owner));
         LogRoute route = LogRoute.of(
-                source, new BucketLoggingStatus.Stored(status, target.qualifiedName(), target.id(), owner, false));
+                source, new BucketLoggingStatus.Stored(status, target.qualifiedName(), target.id(), owner, false, ""));
         String key = route.key(TimeUnit.MILLISECONDS.toDays(request.nowMillis()), request.nowMillis(), 0);
         Request toTarget = request.with(switches.ofBucket(target));
         Keys.checkNew(key, toTarget.switches().get(Switch.KEY_NAMING));
@@ -96,7 +107,13 @@ final class LogTargets {
                             + " target bucket must allow s3:PutObject to the service logging.s3.amazonaws.com in its policy or give"
                             + " the log-delivery group WRITE permission.");
         }
-        return new BucketLoggingStatus.Stored(status, target.qualifiedName(), target.id(), owner, !mayWrite);
+        return new BucketLoggingStatus.Stored(
+                status,
+                target.qualifiedName(),
+                target.id(),
+                owner,
+                !mayWrite,
+                Author.encode(Author.of(request, metadata)));
     }
 
     /** The grants with each grantee named by its canonical id or its group. */
@@ -117,7 +134,8 @@ final class LogTargets {
      * The bucket that takes an object of a log now. A bucket that was made in the place of the target takes it only if it has the same owner
      * and invites it.
      *
-     * @throws RequestException InvalidTargetBucketForLogging if there is none; another error if that cannot be told now
+     * @throws RequestException InvalidTargetBucketForLogging if there is none, or if a log that is no longer configured lacks a right. A
+     *     {@link WorkStop} or another error means that the lines must wait
      */
     Bucket require(LogRoute route, String key, long nowMillis) throws RequestException {
         String name = route.status().targetBucket();
@@ -125,16 +143,51 @@ final class LogTargets {
         if (!target.owner().equals(route.owner())) {
             throw refusal(name, "The target bucket belongs to another account now.");
         }
-        boolean replaced = !target.id().equals(route.logging().targetId());
-        if (!invites(target, route, key, nowMillis)
-                && (replaced || route.logging().byInvitation())) {
+        if (!target.id().equals(route.logging().targetId()) && !invites(target, route, key, nowMillis)) {
             throw refusal(
-                    name,
-                    replaced
-                            ? "The target bucket was deleted and made again, and the new one does not invite access logs."
-                            : "The target bucket no longer invites access logs.");
+                    name, "The target bucket was deleted and made again, and the new one does not invite access logs.");
+        }
+        Bucket source = sourceOf(route, target);
+        BucketLoggingStatus.Stored present = source == null ? null : stored(source);
+        boolean wanted = present != null
+                && present.targetId().equals(route.logging().targetId())
+                && present.status().equals(route.status());
+        // The present author answers for older lines too, so that a takeover releases them.
+        BucketLoggingStatus.Stored logging = present != null && wanted ? present : route.logging();
+        List<Need> needs = new ArrayList<>();
+        if (source != null) {
+            needs.add(new Need.Configuration(source, "s3:PutBucketLogging"));
+        }
+        needs.add(new Need.Delivery(serviceWrite(route), target, key, isGranted(target), logging.byInvitation()));
+        if (!route.status().grants().isEmpty()
+                && countsGrants(target)
+                && !logging.author().isEmpty()) {
+            needs.add(new Need.Write(target, "s3:PutObjectAcl", key, Map.of()));
+        }
+        try {
+            rights.require(route.owner(), Author.decode(logging.author()), needs);
+        } catch (RequestException e) {
+            throw wanted ? e : refusal(name, WorkStop.reasonOf(e));
         }
         return target;
+    }
+
+    /** The same for an object that would begin now. */
+    void require(LogRoute route, long nowMillis) throws RequestException {
+        require(route, route.key(TimeUnit.MILLISECONDS.toDays(nowMillis), nowMillis, 0), nowMillis);
+    }
+
+    /** Null if it is deleted. It has the tenant of its target. */
+    private @Nullable Bucket sourceOf(LogRoute route, Bucket target) throws RequestException {
+        try {
+            Bucket source = metadata.bucket(route.source(), target.tenant());
+            return source.owner().equals(route.owner()) ? source : null;
+        } catch (RequestException e) {
+            if (e.error() != RequestError.NO_SUCH_BUCKET) {
+                throw e;
+            }
+            return null;
+        }
     }
 
     /** The access control list of an object of the log; null where only its owner has any rights. */
@@ -154,20 +207,26 @@ final class LogTargets {
 
     /** Whether the target's policy or grants allow the logging service to write the key. Refuses if its policy denies that. */
     private boolean invites(Bucket target, LogRoute route, String key, long nowMillis) throws RequestException {
-        Verdict verdict = new ServiceWrite(SERVICE, route.source(), route.owner(), Map.of())
-                .verdict(facts, target, key, nowMillis);
+        Verdict verdict = serviceWrite(route).verdict(facts, target, key, nowMillis);
         if (verdict.outcome() == Verdict.Outcome.EXPLICIT_DENY) {
             throw refusal(
                     route.status().targetBucket(),
                     "The policy of the target bucket denies s3:PutObject to the service logging.s3.amazonaws.com in "
                             + verdict.statements().getFirst().statement() + ".");
         }
+        return verdict.isAllowed() || isGranted(target);
+    }
+
+    private static ServiceWrite serviceWrite(LogRoute route) {
+        return new ServiceWrite(SERVICE, route.source(), route.owner(), Map.of());
+    }
+
+    private boolean isGranted(Bucket target) throws RequestException {
         AccessControlList acl = countsGrants(target) ? facts.acl(target) : null;
-        return verdict.isAllowed()
-                || acl != null
-                        && acl.grants().stream()
-                                .anyMatch(grant -> grant.grantee() instanceof Grantee.LogDelivery
-                                        && grant.permission().includes(Permission.WRITE));
+        return acl != null
+                && acl.grants().stream()
+                        .anyMatch(grant -> grant.grantee() instanceof Grantee.LogDelivery
+                                && grant.permission().includes(Permission.WRITE));
     }
 
     private boolean countsGrants(Bucket target) throws RequestException {

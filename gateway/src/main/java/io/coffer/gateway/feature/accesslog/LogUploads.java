@@ -85,6 +85,11 @@ final class LogUploads {
         return new Open(target, objects.uploads().create(object, target.owner(), null, null), chosen, day, dueMillis);
     }
 
+    /** Throws as {@link #begin} does, for further lines of an object that is open. */
+    void requireTarget(LogRoute route, long dueMillis) throws RequestException {
+        targets.require(route, dueMillis);
+    }
+
     /** An object that takes lines. Used by one thread at a time. */
     final class Open {
         private final Bucket target;

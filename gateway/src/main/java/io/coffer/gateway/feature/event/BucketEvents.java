@@ -7,12 +7,14 @@ import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.work.WorkRights;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.feature.event.sender.EventTarget;
 import io.coffer.gateway.feature.event.sender.EventTargets;
 import io.coffer.gateway.feature.event.sender.TargetConnections;
 import io.coffer.gateway.store.change.ChangeDispatcher;
 import io.coffer.gateway.store.change.ChangeLogs;
+import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.GatewayShare;
@@ -34,6 +36,7 @@ public final class BucketEvents implements Measured {
     private final ChangeLogs logs;
     private final Notifications notifications;
     private final Watches watches;
+    private final EventRights rights;
     private final SetAsideEvents setAside;
     private final Shares shares;
     private final InstantSource clock;
@@ -44,6 +47,7 @@ public final class BucketEvents implements Measured {
             ClusterMapCache maps,
             BucketService buckets,
             BucketDocuments documents,
+            WorkRights rights,
             Sealer sealer,
             Outbound outbound,
             Shares shares,
@@ -57,9 +61,11 @@ public final class BucketEvents implements Measured {
         targets = new EventTargets(metadata, parts.sealer(), parts.secrets());
         connections = new TargetConnections(targets, parts.outbound(), clock);
         logs = new ChangeLogs(metadata, parts.maps(), parts.buckets());
-        notifications = new Notifications(parts.buckets(), parts.documents(), targets, connections, this::wake);
-        watches = new Watches(metadata, parts.buckets(), logs, shares);
-        setAside = new SetAsideEvents(metadata, logs, connections, counts);
+        rights = new EventRights(new Subscriptions(parts.buckets(), parts.documents()), parts.rights());
+        notifications =
+                new Notifications(metadata, parts.buckets(), parts.documents(), targets, connections, this::wake);
+        watches = new Watches(metadata, parts.buckets(), logs, shares, parts.rights());
+        setAside = new SetAsideEvents(metadata, logs, rights, connections, counts);
     }
 
     private void wake() {
@@ -98,7 +104,7 @@ public final class BucketEvents implements Measured {
     public AutoCloseable start(Scheduler scheduler, NodeId self, GatewayShare.Source share) {
         ExecutorService threads = Executors.newThreadPerTaskExecutor(
                 Thread.ofVirtual().name("event-delivery").factory());
-        DeliveryTurn.Parts parts = new DeliveryTurn.Parts(metadata, targets, connections, counts, threads);
+        DeliveryTurn.Parts parts = new DeliveryTurn.Parts(metadata, targets, rights, connections, counts, threads);
         ChangeDispatcher started = new ChangeDispatcher(
                 JobKind.EVENT_DELIVERY, metadata, logs, new EventConsumers(parts, shares), share, self);
         dispatcher = started;

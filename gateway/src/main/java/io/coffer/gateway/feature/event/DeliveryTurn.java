@@ -49,6 +49,7 @@ final class DeliveryTurn {
     record Parts(
             MetadataService metadata,
             EventTargets targets,
+            EventRights rights,
             TargetConnections connections,
             EventCounts counts,
             ExecutorService threads) {}
@@ -102,6 +103,11 @@ final class DeliveryTurn {
                 .orElse(null);
         if (target == null) {
             failure.set("the target was removed, or the bucket's account may no longer use it");
+            return position;
+        }
+        String stop = parts.rights().stop(bucket, targetId, rules.owner(), rules.author());
+        if (!stop.isEmpty()) {
+            failure.set(stop);
             return position;
         }
         if (RefusalCheck.isDue(target, cursor)) {

@@ -1,7 +1,9 @@
 package io.coffer.gateway.feature.event;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.gateway.access.work.Author;
 import io.coffer.gateway.core.header.UriEncoding;
 import io.coffer.gateway.core.xml.NotificationConfiguration;
 import io.coffer.gateway.feature.event.sender.EventTarget;
@@ -9,14 +11,21 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The definition of a subscription: the rules of one bucket for one target, and the facts of the bucket that its events name.
  *
  * @param owner the id of the bucket's account
+ * @param author null if none is recorded
  */
-record EventRules(String bucket, String owner, String region, List<Placed> rules) {
+record EventRules(
+        String bucket,
+        String owner,
+        String region,
+        List<Placed> rules,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Author author) {
     /** @param place its position in the bucket's configuration */
     record Placed(int place, NotificationConfiguration.Rule rule) {}
 
@@ -24,7 +33,11 @@ record EventRules(String bucket, String owner, String region, List<Placed> rules
     record Event(String name, String ruleId, ObjectChange change) {}
 
     static EventRules of(Bucket bucket, List<Placed> rules) {
-        return new EventRules(bucket.name(), bucket.owner().value(), bucket.region(), rules);
+        return new EventRules(bucket.name(), bucket.owner().value(), bucket.region(), rules, null);
+    }
+
+    EventRules withAuthor(@Nullable Author other) {
+        return new EventRules(bucket, owner, region, rules, other);
     }
 
     static EventRules decode(ByteBuffer definition) {

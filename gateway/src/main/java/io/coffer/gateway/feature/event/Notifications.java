@@ -4,6 +4,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.change.Subscription;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.work.Author;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
@@ -14,6 +15,7 @@ import io.coffer.gateway.feature.event.sender.TargetConnections;
 import io.coffer.gateway.feature.event.sender.TargetId;
 import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.gateway.store.metadata.BucketDocuments;
+import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketService;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,6 +29,7 @@ import java.util.UUID;
 
 /** Reads and changes the notification configurations of buckets, which are stored as subscriptions to their change logs. Thread-safe. */
 public final class Notifications {
+    private final MetadataService metadata;
     private final BucketService buckets;
     private final BucketDocuments documents;
     private final EventTargets targets;
@@ -35,11 +38,13 @@ public final class Notifications {
 
     /** @param changed is told when a bucket has a new configuration */
     Notifications(
+            MetadataService metadata,
             BucketService buckets,
             BucketDocuments documents,
             EventTargets targets,
             TargetConnections connections,
             Runnable changed) {
+        this.metadata = metadata;
         this.buckets = buckets;
         this.documents = documents;
         this.targets = targets;
@@ -80,6 +85,7 @@ public final class Notifications {
         buckets.requireVersion(KnownVersions.DISK_FAULTS);
         List<String> known =
                 subscriptions(bucket).stream().map(Subscription::consumer).toList();
+        Author author = Author.of(request, metadata);
         List<Subscription> wanted = new ArrayList<>();
         for (Map.Entry<EventTarget, List<EventRules.Placed>> rules :
                 byTarget(bucket, configuration, known).entrySet()) {
@@ -92,7 +98,7 @@ public final class Notifications {
             }
             wanted.add(new Subscription(
                     target.id().consumer(),
-                    EventRules.of(bucket, rules.getValue()).encode()));
+                    EventRules.of(bucket, rules.getValue()).withAuthor(author).encode()));
         }
         new Subscriptions(buckets, documents)
                 .change(bucket, before -> Subscriptions.replace(before, Notifications::isOfEvents, wanted));

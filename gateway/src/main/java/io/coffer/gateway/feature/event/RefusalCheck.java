@@ -6,6 +6,7 @@ import io.coffer.common.metadata.change.ChangeCursor;
 import io.coffer.common.metadata.change.ChangesPage;
 import io.coffer.common.metadata.change.RefusedChange;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.error.WorkStop;
 import io.coffer.gateway.feature.event.sender.EventMessage;
 import io.coffer.gateway.feature.event.sender.EventTarget;
 import io.coffer.gateway.feature.event.sender.MessageRefusedException;
@@ -59,7 +60,7 @@ final class RefusalCheck {
     }
 
     static boolean isDue(EventTarget target, ChangeCursor cursor) {
-        return target.setsAside() && cursor.failures() >= FAILED_TURNS;
+        return target.setsAside() && cursor.failures() >= FAILED_TURNS && !WorkStop.isReason(cursor.failure());
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.event;
 
+import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.change.ChangeCommand;
 import io.coffer.common.metadata.change.ChangeQuery;
@@ -33,6 +34,7 @@ public final class SetAsideEvents {
 
     private final MetadataService metadata;
     private final ChangeLogs logs;
+    private final EventRights rights;
     private final TargetConnections connections;
     private final EventCounts counts;
 
@@ -54,9 +56,15 @@ public final class SetAsideEvents {
      */
     public record Resent(int delivered, int refused, String failure, String next) {}
 
-    SetAsideEvents(MetadataService metadata, ChangeLogs logs, TargetConnections connections, EventCounts counts) {
+    SetAsideEvents(
+            MetadataService metadata,
+            ChangeLogs logs,
+            EventRights rights,
+            TargetConnections connections,
+            EventCounts counts) {
         this.metadata = metadata;
         this.logs = logs;
+        this.rights = rights;
         this.connections = connections;
         this.counts = counts;
     }
@@ -104,7 +112,7 @@ public final class SetAsideEvents {
         int refused = 0;
         String failure = "";
         for (Found found : events) {
-            String refusal = offer(target, found.event());
+            String refusal = offer(target, found.place().bucket(), found.event());
             if (refusal.isEmpty()) {
                 delete(target.id(), found.place(), List.of(found.number()));
                 counts.delivered.increment();
@@ -121,9 +129,14 @@ public final class SetAsideEvents {
     }
 
     /** Returns the reason of a refusal; empty after an acknowledgement. */
-    private String offer(EventTarget target, SetAsideEvent event) throws IOException {
+    private String offer(EventTarget target, BucketId bucket, SetAsideEvent event)
+            throws IOException, RequestException {
         if (!target.isOpenTo(event.owner())) {
             return "the account of bucket " + event.bucket() + " may no longer use the target";
+        }
+        String stop = rights.stop(bucket, target.id(), event.owner(), null);
+        if (!stop.isEmpty()) {
+            return stop;
         }
         try {
             connections.send(target, event.message());

@@ -17,6 +17,8 @@ import io.coffer.gateway.access.share.Lease;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.access.share.Turns;
+import io.coffer.gateway.access.work.Need;
+import io.coffer.gateway.access.work.WorkRights;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ResponseSink;
@@ -46,7 +48,7 @@ public final class Watches {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration PING = Duration.ofSeconds(5);
 
-    /** The client then connects again, so that its permission is checked again. */
+    /** The client then connects again, perhaps to another gateway. */
     private static final Duration LIFETIME = Duration.ofMinutes(15);
 
     private static final String NO_EVENTS = "{\"Records\":null}\n";
@@ -55,21 +57,25 @@ public final class Watches {
     private final BucketService buckets;
     private final ChangeLogs logs;
     private final Shares shares;
+    private final WorkRights rights;
     private volatile boolean ended;
 
-    Watches(MetadataService metadata, BucketService buckets, ChangeLogs logs, Shares shares) {
+    Watches(MetadataService metadata, BucketService buckets, ChangeLogs logs, Shares shares, WorkRights rights) {
         this.shares = shares;
         this.metadata = metadata;
         this.buckets = buckets;
         this.logs = logs;
+        this.rights = rights;
     }
 
     /**
      * The body has a line of JSON for each later change. Its cursors end by themselves.
      *
      * @param attributed whether the events name the principal and the address of each writer
+     * @param needs those of the watch, for the bucket as it is then. They are checked before each line, and the watch ends without them
      */
-    public S3Response.Body open(Bucket bucket, NotificationConfiguration.Rule rule, boolean attributed)
+    public S3Response.Body open(
+            Bucket bucket, NotificationConfiguration.Rule rule, boolean attributed, Function<Bucket, List<Need>> needs)
             throws RequestException {
         buckets.requireVersion(KnownVersions.DISK_FAULTS);
         buckets.settle(
@@ -95,7 +101,7 @@ public final class Watches {
                         .orElse("");
         return sink -> {
             try {
-                stream(bucket, consumer, positions, lines, sink);
+                stream(bucket, consumer, positions, lines, needs, sink);
             } catch (RefusedException | RequestException e) {
                 throw new IOException("the watch has ended", e);
             } catch (InterruptedException e) {
@@ -152,7 +158,12 @@ public final class Watches {
 
     /** Null as for {@link #read}. While the bucket's tenant has no turn or no memory left, the batch is empty and the changes stay in the log. */
     private @Nullable Batch next(
-            Bucket bucket, String consumer, GroupId group, long after, Function<ObjectChange, String> lines)
+            Bucket bucket,
+            String consumer,
+            GroupId group,
+            long after,
+            Function<ObjectChange, String> lines,
+            Function<Bucket, List<Need>> needs)
             throws RefusedException, RequestException {
         Party party = Party.of(bucket.owner(), shares.owners().tenantOf(bucket.owner()));
         try (Turns.Turn _ = shares.listings().enter(party)) {
@@ -164,6 +175,9 @@ public final class Watches {
                     .map(lines)
                     .collect(Collectors.joining())
                     .getBytes(StandardCharsets.UTF_8);
+            if (bytes.length > 0) {
+                requireRights(bucket, needs);
+            }
             return new Batch(
                     ByteBuffer.wrap(bytes), page.last(), shares.answers().hold(party, bytes.length));
         } catch (RequestException e) {
@@ -179,6 +193,7 @@ public final class Watches {
             String consumer,
             Map<GroupId, Long> positions,
             Function<ObjectChange, String> lines,
+            Function<Bucket, List<Need>> needs,
             ResponseSink sink)
             throws RefusedException, RequestException, IOException, InterruptedException {
         long began = System.nanoTime();
@@ -188,7 +203,7 @@ public final class Watches {
             boolean idle = true;
             boolean moved = false;
             for (Map.Entry<GroupId, Long> position : positions.entrySet()) {
-                Batch page = next(bucket, consumer, position.getKey(), position.getValue(), lines);
+                Batch page = next(bucket, consumer, position.getKey(), position.getValue(), lines, needs);
                 if (page == null) {
                     moved = true;
                 } else {
@@ -199,6 +214,7 @@ public final class Watches {
             }
             if (moved || System.nanoTime() - pinged >= PING.toNanos()) {
                 pinged = System.nanoTime();
+                requireRights(bucket, needs);
                 write(sink, NO_EVENTS);
                 renew(bucket, consumer, positions);
             }
@@ -209,10 +225,13 @@ public final class Watches {
         sink.finish();
     }
 
+    private void requireRights(Bucket bucket, Function<Bucket, List<Need>> needs) throws RequestException {
+        rights.require(
+                bucket.owner(), null, needs.apply(buckets.find(bucket.id()).orElse(bucket)));
+    }
+
     private static void write(ResponseSink sink, String lines) throws IOException {
-        if (!lines.isEmpty()) {
-            sink.write(StandardCharsets.UTF_8.encode(lines));
-            sink.flush();
-        }
+        sink.write(StandardCharsets.UTF_8.encode(lines));
+        sink.flush();
     }
 }

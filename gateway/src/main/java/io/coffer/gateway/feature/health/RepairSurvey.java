@@ -96,7 +96,8 @@ public record RepairSurvey(Map<NodeId, List<DiskStatus>> answers, List<Node> sil
                         0,
                         0,
                         "",
-                        check.lateSeconds()));
+                        check.lateSeconds(),
+                        ""));
     }
 
     public List<DiskStatus> disks() {

@@ -181,6 +181,14 @@ final class UpkeepAlarms {
             if (job.state() == JobStatus.State.FAILING) {
                 alarms.add(failing(job, Wording.of(node)).at(node));
             }
+            if (!job.stopped().isEmpty()) {
+                alarms.add(AlarmKind.WORK_STOPPED
+                        .of(
+                                job.kind().label() + " on " + Wording.of(node),
+                                job.stopped(),
+                                "Restore the right, or have the bucket's owner store the configuration again or remove it.")
+                        .at(node));
+            }
             long lateHours = Duration.ofSeconds(job.lateSeconds()).toHours();
             if (lateHours > 0) {
                 alarms.add(AlarmKind.JOB_LATE

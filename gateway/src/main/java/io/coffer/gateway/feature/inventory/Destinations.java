@@ -8,6 +8,8 @@ import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.access.work.Author;
+import io.coffer.gateway.access.work.Need;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.EncryptionHeaders;
@@ -17,6 +19,7 @@ import io.coffer.gateway.core.policy.Verdict;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.xml.InventoryConfiguration;
 import io.coffer.gateway.store.object.WriteEncryption;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +32,7 @@ import java.util.Set;
  */
 final class Destinations {
     private static final String SERVICE = "s3.amazonaws.com";
+    private static final String CONFIGURE = "s3:PutInventoryConfiguration";
     private static final String MISSING = "The destination bucket does not exist.";
 
     private final Inventories.Parts parts;
@@ -78,8 +82,8 @@ final class Destinations {
                             + " configure an inventory, and the policy of the destination bucket must allow s3:PutObject to the service "
                             + SERVICE + ".");
         }
-        Inventory.Route route =
-                new Inventory.Route(target.qualifiedName(), target.id().value(), !mayWrite, key);
+        Inventory.Route route = new Inventory.Route(
+                target.qualifiedName(), target.id().value(), !mayWrite, key, Author.of(request, parts.metadata()));
         if (named.encrypted()) {
             encryption(asked, route, target);
         }
@@ -91,9 +95,8 @@ final class Destinations {
         List<String> fields =
                 asked.fields().stream().map(InventoryConfiguration.Field::label).toList();
         parts.access()
-                .require(new AccessQuestion(
-                        request, Set.of("s3:PutInventoryConfiguration"), bucket, source, null, null, null, fields));
-        String action = asked.allVersions() ? "s3:ListBucketVersions" : "s3:ListBucket";
+                .require(new AccessQuestion(request, Set.of(CONFIGURE), bucket, source, null, null, null, fields));
+        String action = listAction(asked);
         Request listing = request.standingFor(
                 List.of(new QueryParameters.Parameter("prefix", asked.listedPrefix())), Headers.EMPTY);
         if (parts.access().ask(new AccessQuestion(listing, Set.of(action), bucket, source, null)) == null) {
@@ -101,6 +104,10 @@ final class Destinations {
                     RequestError.ACCESS_DENIED,
                     "An inventory lists keys, so it also needs " + action + " for the prefix of its filter.");
         }
+    }
+
+    private static String listAction(InventoryConfiguration configuration) {
+        return configuration.allVersions() ? "s3:ListBucketVersions" : "s3:ListBucket";
     }
 
     private static Headers encryptionHeaders(InventoryConfiguration.Destination named) {
@@ -116,20 +123,28 @@ final class Destinations {
                         named.keyId());
     }
 
-    /** The bucket that takes the reports now. One that was made in the place of the destination takes them only if it invites them. */
+    /** The bucket that takes the reports now, or a {@link WorkStop}. One that was made in the place of the destination takes them only if it invites them. */
     Bucket require(Bucket source, Inventory inventory) throws RequestException {
         Inventory.Route route = inventory.route();
         Bucket target = find(route.bucket(), "");
         if (!target.owner().equals(source.owner())) {
             throw refusal("The destination bucket belongs to another account now.");
         }
-        boolean replaced = target.id().value() != route.bucketId();
-        if (!invites(source, inventory.configuration(), route.key(), target) && (replaced || route.byInvitation())) {
+        InventoryConfiguration configuration = inventory.configuration();
+        if (target.id().value() != route.bucketId() && !invites(source, configuration, route.key(), target)) {
             throw refusal(
-                    replaced
-                            ? "The destination bucket was deleted and made again, and the new one does not invite inventories. Set the configuration again."
-                            : "The destination bucket no longer invites inventories.");
+                    "The destination bucket was deleted and made again, and the new one does not invite inventories. Set the configuration again.");
         }
+        Bucket present = parts.metadata().again(source);
+        List<Need> needs = new ArrayList<>(List.of(
+                new Need.Configuration(present, CONFIGURE),
+                new Need.Listing(present, listAction(configuration), configuration.listedPrefix())));
+        ServiceWrite write = serviceWrite(source, configuration, route.key());
+        for (String sample :
+                ReportKeys.of(source, configuration).samples(parts.clock().millis())) {
+            needs.add(new Need.Delivery(write, target, sample, false, route.byInvitation()));
+        }
+        parts.rights().require(source.owner(), route.author(), needs);
         return target;
     }
 
@@ -148,14 +163,7 @@ final class Destinations {
     /** Whether the target's policy allows the service to write every kind of object of a report. Refuses if it denies one. */
     private boolean invites(Bucket source, InventoryConfiguration configuration, String key, Bucket target)
             throws RequestException {
-        Map<String, List<String>> given = new HashMap<>();
-        if (configuration.destination().encrypted()) {
-            given.put("s3:" + EncryptionHeaders.METHOD, List.of(key.isEmpty() ? "AES256" : "aws:kms"));
-        }
-        if (!key.isEmpty()) {
-            given.put("s3:" + EncryptionHeaders.METHOD + "-aws-kms-key-id", List.of(key));
-        }
-        ServiceWrite write = new ServiceWrite(SERVICE, source.name(), source.owner(), given);
+        ServiceWrite write = serviceWrite(source, configuration, key);
         long now = parts.clock().millis();
         boolean invited = true;
         for (String sample : ReportKeys.of(source, configuration).samples(now)) {
@@ -167,6 +175,17 @@ final class Destinations {
             invited &= verdict.isAllowed();
         }
         return invited;
+    }
+
+    private static ServiceWrite serviceWrite(Bucket source, InventoryConfiguration configuration, String key) {
+        Map<String, List<String>> given = new HashMap<>();
+        if (configuration.destination().encrypted()) {
+            given.put("s3:" + EncryptionHeaders.METHOD, List.of(key.isEmpty() ? "AES256" : "aws:kms"));
+        }
+        if (!key.isEmpty()) {
+            given.put("s3:" + EncryptionHeaders.METHOD + "-aws-kms-key-id", List.of(key));
+        }
+        return new ServiceWrite(SERVICE, source.name(), source.owner(), given);
     }
 
     private Bucket find(String name, String tenant) throws RequestException {

@@ -11,6 +11,7 @@ import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.work.WorkRights;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.SwitchSource;
@@ -46,6 +47,7 @@ public final class Inventories implements Measured {
             ObjectService objects,
             ResourceFacts facts,
             AccessCheck access,
+            WorkRights rights,
             ObjectEncryption encryption,
             SwitchSource switches,
             Lifecycles lifecycle,

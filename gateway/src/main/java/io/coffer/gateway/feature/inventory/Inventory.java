@@ -1,5 +1,7 @@
 package io.coffer.gateway.feature.inventory;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.coffer.gateway.access.work.Author;
 import io.coffer.gateway.core.xml.InventoryConfiguration;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -37,8 +39,16 @@ public record Inventory(
      * @param bucketId tells it from a later bucket of the same name
      * @param byInvitation whether it was accepted only because its policy invites inventories
      * @param key the ARN of the key for SSE-KMS; empty for none
+     * @param author null if none is recorded
      */
-    public record Route(String bucket, long bucketId, boolean byInvitation, String key) {}
+    public record Route(
+            String bucket,
+            long bucketId,
+            boolean byInvitation,
+            String key,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Author author) {}
 
     /**
      * @param seed a random number that identifies the attempt and names its files

@@ -7,6 +7,7 @@ import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.error.WorkStop;
 import io.coffer.gateway.core.outbound.Failures;
 import io.coffer.gateway.store.metadata.GatewayShare;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongPredicate;
@@ -52,6 +54,8 @@ final class Reports implements AutoCloseable {
     /** Since when the oldest report is wanted, as of the last search. Those that fail are left out, because they have their own metric. */
     private volatile long oldestWantedMillis = Long.MAX_VALUE;
 
+    private volatile String stopped = "";
+
     private record Due(Bucket bucket, Inventory inventory) {}
 
     Reports(Report.Context context, InventoryCounts counts, GatewayShare.Source share) {
@@ -67,6 +71,7 @@ final class Reports implements AutoCloseable {
                 .limitedTo(VERSIONS_PER_SECOND, counts.listed::sum)
                 .resting(1)
                 .wokenBy(signal)
+                .stopping(() -> stopped)
                 .late(() -> Duration.ofMillis(clock.millis() - Math.min(clock.millis(), oldestWantedMillis))
                         .minus(EXPECTED_WITHIN));
     }
@@ -116,6 +121,7 @@ final class Reports implements AutoCloseable {
                 .forEach(waiting::add);
         counts.failing.set(
                 mine.stream().filter(one -> one.inventory().failure() != null).count());
+        stopped = stoppedAmong(mine);
         oldestWantedMillis = mine.stream()
                 .map(Due::inventory)
                 .filter(one -> one.failure() == null)
@@ -123,6 +129,17 @@ final class Reports implements AutoCloseable {
                 .min()
                 .orElse(Long.MAX_VALUE);
         nextSearchNanos = began + Math.max(SHORTEST_PAUSE.toNanos(), PAUSE_FACTOR * (System.nanoTime() - began));
+    }
+
+    private static String stoppedAmong(List<Due> all) {
+        TreeMap<String, String> reasons = new TreeMap<>();
+        for (Due one : all) {
+            Inventory.Failure failure = one.inventory().failure();
+            if (failure != null && WorkStop.isReason(failure.message())) {
+                reasons.putIfAbsent(one.bucket().qualifiedName(), failure.message());
+            }
+        }
+        return WorkStop.summary(reasons);
     }
 
     /** A restarted gateway need not wait for its own lease. */

@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.replication;
 import io.coffer.common.metadata.change.ChangeLogsReply;
 import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.replica.ReplicationRule;
+import io.coffer.gateway.core.error.WorkStop;
 import io.coffer.gateway.feature.replication.transfer.SetAside;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -48,6 +49,12 @@ public record DestinationStatus(
                 consumer == null ? "" : consumer.cursor().failure(),
                 progress.setAside().named(),
                 progress.setAside().unnamedSinceMillis() != 0);
+    }
+
+    /** @param stop the present reason why nothing may be sent, or empty. It replaces the one that the last turn has stored */
+    DestinationStatus withStop(String stop) {
+        String present = !stop.isEmpty() || WorkStop.isReason(failure) ? stop : failure;
+        return new DestinationStatus(destination, waiting, oldestMillis, scanned, present, failed, moreFailed);
     }
 
     /** Adds the state of another partition. */

@@ -18,11 +18,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A rule hands the objects of a bucket to the destination, so its author must be allowed to read them and to write them there. */
+/** A rule hands the objects of a bucket to the destination, so its author must be allowed to read them and to write them there. {@link ReplicationRights} asks again later. */
 public final class ReplicationPermissions {
     private static final Set<String> READ = Set.of("s3:GetObjectVersionForReplication", "s3:GetObject");
 
-    /** A replica brings its tags, its lock and its ACL, and nobody is asked when it goes to a bucket of this cluster. */
+    /** A replica brings its tags, its lock and its ACL. */
     private static final Set<String> WRITE = Set.of(
             ReplicaChecks.REPLICATE_OBJECT,
             "s3:PutObject",

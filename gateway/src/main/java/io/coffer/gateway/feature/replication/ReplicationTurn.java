@@ -36,8 +36,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,6 +80,9 @@ final class ReplicationTurn {
 
     private int scanning;
     private int retrying;
+
+    /** It is set before the first transfer, and replaced with each renewal. */
+    private volatile @Nullable ReplicationRights rights;
 
     /** The position of the scan once its present page is done. */
     private Runnable endOfPage = () -> {};
@@ -133,6 +138,7 @@ final class ReplicationTurn {
         String failure = "";
         try (Transfers transfers =
                 new Transfers(parts.lanes().apply(destination.bucket().remote()))) {
+            requireRights(bucket);
             Link link = parts.links().to(bucket, destination);
             if (cursor.failures() > 0) {
                 link.check();
@@ -194,8 +200,15 @@ final class ReplicationTurn {
                         .equals(bucket.settings().withApplied(now.settings().applied()))) {
             return false;
         }
+        requireRights(now);
         parts.links().to(now, destination);
         return true;
+    }
+
+    private void requireRights(Bucket source) throws IOException, RequestException {
+        ReplicationRights present = ReplicationRights.of(parts.site(), source, destination);
+        present.requireAny();
+        rights = present;
     }
 
     private void read() throws RefusedException, RequestException {
@@ -309,7 +322,16 @@ final class ReplicationTurn {
         List<ReplicaCommand.VersionReceipt> made = new ArrayList<>();
         String cause = "";
         if (version != null && destination.isOutstanding(version, isNew)) {
-            cause = Attempts.causeOfFailure(() -> made.addAll(link.send(withBytes(version), pace)), link::check);
+            ReplicationRights present = Objects.requireNonNull(rights);
+            cause = Attempts.causeOfFailure(
+                    () -> {
+                        present.require(version);
+                        return made.addAll(link.send(withBytes(version), pace));
+                    },
+                    () -> {
+                        present.requireAny();
+                        return link.check();
+                    });
             (cause.isEmpty() ? parts.counts().sent : parts.counts().failed).increment();
         }
         ObjectVersion failed = cause.isEmpty() ? null : versions.find(bucket, key, new VersionSelector.Exact(id));

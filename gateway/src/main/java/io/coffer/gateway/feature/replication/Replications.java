@@ -19,14 +19,18 @@ import io.coffer.common.metadata.replica.ReplicationRules;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.access.meter.Throttle;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.work.Author;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.error.WorkStop;
 import io.coffer.gateway.feature.replication.link.CofferLink;
 import io.coffer.gateway.feature.replication.link.Comparison;
 import io.coffer.gateway.feature.replication.link.Link;
 import io.coffer.gateway.feature.replication.link.Site;
 import io.coffer.gateway.feature.replication.transfer.Attempts;
 import io.coffer.gateway.feature.replication.transfer.Lanes;
+import io.coffer.gateway.feature.replication.transfer.SetAside;
 import io.coffer.gateway.store.change.ChangeDispatcher;
 import io.coffer.gateway.store.change.ChangeLogs;
 import io.coffer.gateway.store.change.Subscriptions;
@@ -83,15 +87,15 @@ public final class Replications implements Measured {
         return site.subscriptions().of(bucket).replication();
     }
 
-    /** Replaces the whole configuration, except for the rule of a pair. Unlike {@link #set}, which is for operators, it takes no used bucket of a shared remote. */
-    public void replace(Bucket bucket, String role, Map<RemoteBucket, List<ReplicationRule>> rules)
+    /** Replaces the whole configuration, except for the rule of a pair, and makes the sender its author. Unlike {@link #set}, which is for operators, it takes no used bucket of a shared remote. */
+    public void replace(Bucket bucket, String role, Map<RemoteBucket, List<ReplicationRule>> rules, Request sender)
             throws RequestException {
-        change(bucket, role, rules, to -> !to.isPaired(), false);
+        change(bucket, role, Author.of(sender, site.metadata()), rules, to -> !to.isPaired(), false);
     }
 
     /**
-     * Adds a destination or replaces its rules, and keeps the other destinations. A new destination must answer, and must be able to take the bucket's
-     * versions; the error is otherwise InvalidRequest with the cause.
+     * Adds a destination or replaces its rules for an operator, and keeps the other destinations. A new destination must answer, and must be able to take the
+     * bucket's versions; the error is otherwise InvalidRequest with the cause.
      */
     public void set(Bucket bucket, RemoteBucket to, List<ReplicationRule> rules) throws RequestException {
         List<ReplicationDestination> others = of(site.metadata().again(bucket)).configured().stream()
@@ -111,6 +115,7 @@ public final class Replications implements Measured {
         change(
                 bucket,
                 others.isEmpty() ? "" : others.getFirst().role(),
+                null,
                 Map.of(
                         to,
                         IntStream.range(0, rules.size())
@@ -122,12 +127,18 @@ public final class Replications implements Measured {
 
     /** Ends the replication to a destination, which keeps its replicas. */
     public void remove(Bucket bucket, RemoteBucket to) throws RequestException {
-        change(bucket, "", Map.of(), to::equals, false);
+        change(bucket, "", null, Map.of(), to::equals, false);
+    }
+
+    /** Removes the whole configuration, except for the rule of a pair. */
+    public void removeAll(Bucket bucket) throws RequestException {
+        change(bucket, "", null, Map.of(), to -> !to.isPaired(), false);
     }
 
     private void change(
             Bucket given,
             String role,
+            @Nullable Author author,
             Map<RemoteBucket, List<ReplicationRule>> wanted,
             Predicate<RemoteBucket> replaced,
             boolean takesUsed)
@@ -156,7 +167,8 @@ public final class Replications implements Measured {
                         RequestError.INVALID_REQUEST,
                         "The bucket is adopting " + one.getKey() + ", so it cannot also replicate to it.");
             }
-            destinations.add(define(bucket, one.getKey(), role, one.getValue(), before));
+            destinations.add(
+                    define(bucket, one.getKey(), role, one.getValue(), before).withAuthor(Author.encode(author)));
             if (before == null) {
                 added.add(destinations.getLast());
             }
@@ -293,6 +305,7 @@ public final class Replications implements Measured {
                                     ReplicationDestination.Generation next = new ReplicationDestination.Generation(
                                             Math.max(now, old.generation().millis() + 1), true);
                                     return new ReplicationDestination(to, old.kind(), next, old.role(), old.rules())
+                                            .withAuthor(old.author())
                                             .subscription(one.lane());
                                 })
                                 .toList());
@@ -304,15 +317,29 @@ public final class Replications implements Measured {
         List<DestinationStatus> all = new ArrayList<>();
         for (Subscription subscription : site.subscriptions().of(bucket).all()) {
             if (subscription.consumer().startsWith(ReplicationDestination.CONSUMER_PREFIX)) {
+                String stop = stopOf(bucket, ReplicationDestination.decode(subscription.definition()));
                 logs
                         .inEachPartition(bucket, partition -> status(bucket.id(), partition, subscription))
                         .values()
                         .stream()
                         .reduce(DestinationStatus::plus)
-                        .ifPresent(all::add);
+                        .ifPresent(status -> all.add(status.withStop(stop)));
             }
         }
         return all;
+    }
+
+    /** Empty unless the replication lacks a right now. The cursor tells that only while changes wait. */
+    private String stopOf(Bucket bucket, ReplicationDestination destination) throws RequestException {
+        try {
+            ReplicationRights.of(site, bucket, destination).requireAny();
+            return "";
+        } catch (IOException e) {
+            // The destination is gone, which the next turn reports.
+            return "";
+        } catch (RequestException e) {
+            return WorkStop.reasonOf(e);
+        }
     }
 
     private DestinationStatus status(BucketId bucket, Partition partition, Subscription subscription)
@@ -332,6 +359,7 @@ public final class Replications implements Measured {
     public Comparison verify(
             Bucket bucket, ReplicationDestination destination, Comparison.Position from, boolean content)
             throws IOException, RequestException {
+        ReplicationRights.of(site, bucket, destination).requireAny();
         Comparison comparison = new Comparison(site, bucket, destination, from, content);
         Link.to(site, bucket, destination).compare(comparison);
         return comparison;
@@ -383,6 +411,19 @@ public final class Replications implements Measured {
                         consumer,
                         ReplicationProgress.decode(
                                 logs.progress(group, bucket, consumer.cursor().consumer())));
+            }
+
+            @Override
+            public String stop(GroupId group, BucketId bucket, ChangeLogsReply.Consumer consumer)
+                    throws RefusedException, RequestException {
+                ReplicationProgress progress = ReplicationProgress.decode(
+                        logs.progress(group, bucket, consumer.cursor().consumer()));
+                return Stream.concat(
+                                Stream.of(consumer.cursor().failure()),
+                                progress.setAside().named().stream().map(SetAside.Failure::cause))
+                        .filter(WorkStop::isReason)
+                        .findFirst()
+                        .orElse("");
             }
         };
     }

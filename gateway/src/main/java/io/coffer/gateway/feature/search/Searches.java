@@ -13,8 +13,10 @@ import io.coffer.common.metadata.search.SearchPosition;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.seal.Sealer;
+import io.coffer.gateway.access.work.WorkRights;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.error.WorkStop;
 import io.coffer.gateway.store.change.ChangeDispatcher;
 import io.coffer.gateway.store.change.ChangeLogs;
 import io.coffer.gateway.store.change.Subscriptions;
@@ -41,6 +43,7 @@ public final class Searches implements Measured {
     private final BucketSearch partitions;
     private final Subscriptions subscriptions;
     private final ChangeLogs logs;
+    private final WorkRights rights;
     private final Sealer sealer;
     private final LongAdder pages = metrics.counter("coffer.search.pages", "Pages of searches that were answered");
     private final LongAdder unindexed =
@@ -59,11 +62,13 @@ public final class Searches implements Measured {
      */
     public record Found(List<ObjectVersion> objects, String next, boolean indexed) {}
 
-    public Searches(MetadataService metadata, Subscriptions subscriptions, ChangeLogs logs, Sealer sealer) {
+    public Searches(
+            MetadataService metadata, Subscriptions subscriptions, ChangeLogs logs, WorkRights rights, Sealer sealer) {
         this.metadata = metadata;
         this.partitions = new BucketSearch(metadata);
         this.subscriptions = subscriptions;
         this.logs = logs;
+        this.rights = rights;
         this.sealer = sealer;
     }
 
@@ -120,6 +125,18 @@ public final class Searches implements Measured {
         return partitions.state(bucket);
     }
 
+    /** The reason why the index is not kept up to date; empty while it is. It has no author, because each search is authorised. A removal never stops. */
+    public String stop(Bucket bucket) throws RequestException {
+        try {
+            if (subscriptions.of(bucket).find(Subscription.SEARCH).isPresent()) {
+                rights.require(bucket.owner(), null, List.of());
+            }
+            return "";
+        } catch (RequestException e) {
+            return WorkStop.reasonOf(e);
+        }
+    }
+
     /** @param rebuild whether an index that is on already is built again */
     public void switchOn(Bucket bucket, boolean rebuild) throws RequestException {
         subscriptions.change(bucket, before -> {
@@ -150,8 +167,8 @@ public final class Searches implements Measured {
 
     /** Starts the job that keeps the indexes. Closing the result ends it. */
     public AutoCloseable start(Scheduler scheduler, NodeId self, GatewayShare.Source share) {
-        ChangeDispatcher started =
-                new ChangeDispatcher(JobKind.SEARCH_INDEX, metadata, logs, new IndexConsumers(steps), share, self);
+        ChangeDispatcher started = new ChangeDispatcher(
+                JobKind.SEARCH_INDEX, metadata, logs, new IndexConsumers(this, logs, steps), share, self);
         dispatcher = started;
         return started.start(scheduler);
     }

@@ -7,16 +7,19 @@ import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.change.ChangeCommand;
 import io.coffer.common.metadata.change.ChangeCursor;
 import io.coffer.common.metadata.change.ChangeLogsReply;
 import io.coffer.common.metadata.change.ChangeTotals;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.error.WorkStop;
 import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.GroupRotation;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -68,6 +71,9 @@ public final class ChangeDispatcher implements AutoCloseable {
 
     private volatile Duration quietRest = Duration.ZERO;
 
+    /** The stopped work, as the last measurement of the lateness has found it. */
+    private volatile String stopped = "";
+
     /** One kind of consumer. */
     public interface Consumers {
         boolean includes(String consumer);
@@ -78,6 +84,14 @@ public final class ChangeDispatcher implements AutoCloseable {
         /** The time of the oldest work of a consumer; {@link Long#MAX_VALUE} for none. */
         long oldestMillis(GroupId group, BucketId bucket, ChangeLogsReply.Consumer consumer, long nowMillis)
                 throws RefusedException, RequestException;
+
+        /** The reason why work of a consumer waits for a right; empty if none does. */
+        default String stop(GroupId group, BucketId bucket, ChangeLogsReply.Consumer consumer)
+                throws RefusedException, RequestException {
+            return WorkStop.isReason(consumer.cursor().failure())
+                    ? consumer.cursor().failure()
+                    : "";
+        }
 
         /** Is called with each pass of the job. */
         default void tidy() {}
@@ -118,6 +132,7 @@ public final class ChangeDispatcher implements AutoCloseable {
                 .firstAfter(BUSY)
                 .wokenBy(signal)
                 .late(this::lateness)
+                .stopping(() -> stopped)
                 .abandonedAfter(Duration.ZERO));
         return () -> {
             try (this) {
@@ -224,6 +239,7 @@ public final class ChangeDispatcher implements AutoCloseable {
     private Duration lateness() throws RefusedException, RequestException {
         long now = metadata.idClock().millis();
         long oldest = now;
+        Map<BucketId, String> stops = new LinkedHashMap<>();
         for (GroupId group : ownGroups()) {
             List<ChangeLogsReply.Log> due = new ArrayList<>();
             logs.visit(group, Long.MAX_VALUE, due::add);
@@ -231,11 +247,26 @@ public final class ChangeDispatcher implements AutoCloseable {
                 for (ChangeLogsReply.Consumer consumer : log.consumers()) {
                     if (consumers.includes(consumer.cursor().consumer())) {
                         oldest = Math.min(oldest, consumers.oldestMillis(group, log.bucket(), consumer, now));
+                        String stop = consumer.cursor().dueMillis(consumer.isBehind()) == Long.MAX_VALUE
+                                ? ""
+                                : consumers.stop(group, log.bucket(), consumer);
+                        if (!stop.isEmpty()) {
+                            stops.putIfAbsent(log.bucket(), stop);
+                        }
                     }
                 }
             }
         }
+        stopped = stops.isEmpty() ? "" : describe(stops);
         return Duration.ofMillis(Math.max(0, now - oldest - PATIENCE.toMillis()));
+    }
+
+    private String describe(Map<BucketId, String> stops) throws RequestException {
+        Map.Entry<BucketId, String> first = stops.entrySet().iterator().next();
+        String name = logs.bucket(first.getKey())
+                .map(Bucket::qualifiedName)
+                .orElse("number " + first.getKey().value() + ", which is deleted,");
+        return WorkStop.summary(stops.size(), name, first.getValue());
     }
 
     @Override

@@ -47,6 +47,7 @@ import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
+import io.coffer.gateway.feature.accesslog.AccessLogs;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.branding.StoredBranding;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
@@ -202,6 +203,7 @@ abstract class AdminFixture {
                     null,
                     null,
                     null,
+                    (_, _, _) -> {},
                     profiles,
                     remotes,
                     tiers.classes()),
@@ -280,15 +282,31 @@ abstract class AdminFixture {
                     objects,
                     null,
                     null,
+                    (_, _, _) -> {},
                     null,
                     profiles,
                     _ -> null,
                     clock,
                     () -> random)),
+            new AccessLogs(new AccessLogs.Parts(
+                            metadata,
+                            new BucketDocuments(metadata, new BucketCache(metadata, clock)),
+                            buckets,
+                            null,
+                            null,
+                            (_, _, _) -> {},
+                            null,
+                            objects,
+                            null,
+                            profiles,
+                            clock,
+                            () -> random))
+                    .configurations(),
             new Searches(
                     metadata,
                     replications.site().subscriptions(),
                     new ChangeLogs(metadata, new ClusterMapCache(metadata, clock), buckets),
+                    (_, _, _) -> {},
                     sealer.sealer()),
             new StoredBranding(metadata, clock),
             new BucketEvents(new BucketEvents.Parts(
@@ -296,6 +314,7 @@ abstract class AdminFixture {
                     new ClusterMapCache(metadata, clock),
                     new BucketService(metadata, new BucketCache(metadata, clock)),
                     new BucketDocuments(metadata, new BucketCache(metadata, clock)),
+                    (_, _, _) -> {},
                     sealer.sealer(),
                     Outbound.DEFAULT,
                     Shares.standard(),

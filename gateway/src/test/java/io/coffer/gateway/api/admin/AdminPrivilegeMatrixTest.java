@@ -261,6 +261,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FOR       GET inventories
             FORTAL    GET buckets/lab-data/inventories
             FOTAL     POST buckets/lab-data/inventories/i/run
+            FORTAL    GET buckets/lab-data/access-log
             FAL       GET buckets/lab-data/search?tag=a
             FORTAL    GET buckets/lab-data/search-index
             FOTAL     PUT buckets/lab-data/search-index

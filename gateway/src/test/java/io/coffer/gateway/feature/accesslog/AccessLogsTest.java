@@ -29,6 +29,7 @@ import io.coffer.metaserver.memory.Interceptor;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -415,6 +416,49 @@ class AccessLogsTest {
         owner.ok("HEAD", "/data", "");
         deliver();
         assertThat(lines()).hasSize(2);
+    }
+
+    @Test
+    void linesWaitForTheirRightsAndFollowATakeover() {
+        store.finishUpgrade();
+        owner.newUser("ann").ok("PUT", "/data?logging", status("logs", ""));
+        deliver();
+        int before = lines().size();
+        owner.ok("PUT", "/data/first", "");
+        tick();
+        owner.ok("PUT", "/logs?policy", policy("Deny", "data"));
+        store.pass(Duration.ofSeconds(2));
+        owner.ok("PUT", "/data/second", "");
+        deliver();
+        assertThat(logs().stopped()).contains("bucket data", "denies s3:PutObject to the service");
+
+        owner.ok("DELETE", "/logs?policy", "");
+        owner.manage("DELETE", "accounts/-/users/ann?force=true", Map.of());
+        deliver();
+        assertThat(owner.manage("GET", "buckets/data/access-log", Map.of())
+                        .path("failure")
+                        .asString())
+                .contains("the author no longer exists");
+        assertThat(String.join("", lines())).doesNotContain("second");
+
+        owner.ok("PUT", "/data?logging", status("logs", ""));
+        store.pass(Duration.ofSeconds(2));
+        deliver();
+        assertThat(fields(8).subList(before, lines().size())).contains("first", "second");
+        assertThat(logs().stopped()).isEmpty();
+    }
+
+    @Test
+    void theWaitingLinesOfADepartedAuthorAreDroppedWithItsLog() {
+        store.finishUpgrade();
+        owner.newUser("ann").ok("PUT", "/data?logging", status("logs", ""));
+        owner.manage("DELETE", "accounts/-/users/ann?force=true", Map.of());
+        owner.ok("PUT", "/data/secret", "");
+        deliver();
+        owner.ok("PUT", "/data?logging", "<BucketLoggingStatus/>");
+        deliver();
+        assertThat(String.join("", lines())).doesNotContain("secret");
+        assertThat(logs().stopped()).isEmpty();
     }
 
     @Test

@@ -24,7 +24,8 @@ class SpoolFormatTest {
                     "t:logs",
                     new BucketId(7),
                     "ab",
-                    true));
+                    true,
+                    ""));
 
     private static final String DOCUMENT = """
             <?xml version="1.0" encoding="UTF-8"?>

@@ -21,7 +21,8 @@ class EventRulesFormatTest {
                 "123456789012",
                 "r",
                 List.of(new EventRules.Placed(
-                        1, new NotificationConfiguration.Rule("Queue", "i", "a", List.of("e"), "p", "s"))));
+                        1, new NotificationConfiguration.Rule("Queue", "i", "a", List.of("e"), "p", "s"))),
+                null);
 
         assertThat(rules.encode()).isEqualTo(golden);
         assertThat(EventRules.decode(golden)).isEqualTo(rules);

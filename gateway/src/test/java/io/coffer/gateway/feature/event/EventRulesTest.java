@@ -30,7 +30,8 @@ class EventRulesTest {
                 List.of(new EventRules.Placed(
                         1,
                         new NotificationConfiguration.Rule(
-                                "Queue", "i", arn, List.of("s3:ObjectCreated:*"), prefix, suffix))));
+                                "Queue", "i", arn, List.of("s3:ObjectCreated:*"), prefix, suffix))),
+                null);
         ObjectChange change = new ObjectChange(
                 1,
                 ObjectChange.Kind.OBJECT_PUT,

@@ -14,6 +14,8 @@ import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.seal.Sealer;
 import io.coffer.common.time.ManualTime;
 import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.work.WorkRights;
+import io.coffer.gateway.core.error.WorkStop;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.policy.IpRange;
 import io.coffer.gateway.core.xml.NotificationConfiguration;
@@ -68,11 +70,18 @@ class SetAsideEventsTest {
     private final BucketCache cache = new BucketCache(metadata, clock);
     private final BucketService buckets = new BucketService(metadata, cache);
     private final BucketDocuments documents = new BucketDocuments(metadata, cache);
+    private volatile boolean suspended;
+    private final WorkRights rights = (_, _, _) -> {
+        if (suspended) {
+            throw WorkStop.because("the account is suspended");
+        }
+    };
     private final BucketEvents events = new BucketEvents(new BucketEvents.Parts(
             metadata,
             new ClusterMapCache(metadata, clock),
             buckets,
             documents,
+            rights,
             new Sealer(new byte[32], random),
             loopback,
             Shares.standard(),
@@ -134,12 +143,33 @@ class SetAsideEventsTest {
     private void takeTurns(int count) throws Exception {
         try (TargetConnections connections = new TargetConnections(events.targets(), loopback, clock);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            DeliveryTurn.Parts parts = new DeliveryTurn.Parts(metadata, events.targets(), connections, counts, threads);
+            DeliveryTurn.Parts parts = new DeliveryTurn.Parts(
+                    metadata,
+                    events.targets(),
+                    new EventRights(new Subscriptions(buckets, documents), rights),
+                    connections,
+                    counts,
+                    threads);
             for (int i = 0; i < count; i++) {
                 Turn turn = new Turn(metadata, GroupId.ONLY_BUCKETS, bucket().id(), TARGET.consumer(), 1, () -> true);
                 new DeliveryTurn(parts, turn, TARGET).run();
             }
         }
+    }
+
+    @Test
+    void eventsWithoutTheirRightWaitAndAreNotSetAside() throws Exception {
+        put(1, "a", "b");
+        suspended = true;
+        takeTurns(5);
+        assertThat(arrived).isEmpty();
+        assertBacklog(2, 0);
+        assertThat(events.logs().consumers(bucket()).getFirst().cursor().failure())
+                .isEqualTo("Not permitted: the account is suspended.");
+
+        suspended = false;
+        takeTurns(1);
+        assertThat(arrived).containsExactlyInAnyOrder("a1", "b1");
     }
 
     private void assertBacklog(long waiting, long setAside) throws Exception {

@@ -83,6 +83,7 @@ class SplitEventsTest {
             new ClusterMapCache(metadata, clock),
             buckets,
             documents,
+            (_, _, _) -> {},
             new Sealer(new byte[32], random),
             loopback,
             Shares.standard(),
@@ -118,7 +119,13 @@ class SplitEventsTest {
         try (TargetConnections connections = new TargetConnections(events.targets(), loopback, clock);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             new DeliveryTurn(
-                            new DeliveryTurn.Parts(metadata, events.targets(), connections, new EventCounts(), threads),
+                            new DeliveryTurn.Parts(
+                                    metadata,
+                                    events.targets(),
+                                    new EventRights(new Subscriptions(buckets, documents), (_, _, _) -> {}),
+                                    connections,
+                                    new EventCounts(),
+                                    threads),
                             new Turn(metadata, group, bucket().id(), TARGET.consumer(), 1, () -> true),
                             TARGET)
                     .run();
@@ -175,7 +182,7 @@ class SplitEventsTest {
 
     @Test
     void aWatchFollowsCutsAndMoves() throws Exception {
-        S3Response.Body body = events.watches().open(bucket(), RULE, false);
+        S3Response.Body body = events.watches().open(bucket(), RULE, false, _ -> List.of());
 
         ResponseSink sink = new ResponseSink() {
             @Override

@@ -30,6 +30,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -96,6 +97,23 @@ class InventoriesTest {
         return answer.status() == 204
                 ? "accepted"
                 : texts("Code", answer.text()).getFirst();
+    }
+
+    @Test
+    void reportsWaitForTheirAuthorOrForAnotherOne() throws Exception {
+        owner.newUser("ann").ok("PUT", "/data?inventory&id=daily", document("Current", ""));
+        owner.permit("users/ann", "{'Effect':'Allow','Action':'s3:Put*','Resource':'*'}");
+        work();
+        assertThat(stored().failure().message()).contains("no longer has the permission s3:ListBucket");
+        owner.manage("DELETE", "accounts/-/users/ann?force=true", Map.of());
+        store.pass(Duration.ofHours(1));
+        work();
+        assertThat(stored().failure().message()).contains("the author no longer exists");
+        assertThat(keys("")).isEmpty();
+
+        configure(document("Current", ""));
+        work();
+        assertThat(keys("manifest.json")).hasSize(1);
     }
 
     private static List<String> texts(String element, String xml) {
@@ -457,7 +475,8 @@ class InventoriesTest {
         owner.ok("DELETE", "/reports?policy", "");
         work();
         assertThat(keys("")).isEmpty();
-        assertThat(stored().failure().message()).isEqualTo("The destination bucket no longer invites inventories.");
+        assertThat(stored().failure().message())
+                .isEqualTo("Not permitted: the bucket reports no longer invites the service s3.amazonaws.com.");
         answerService("Allow");
         work();
         assertThat(keys("")).as("during the pause after a failure").isEmpty();

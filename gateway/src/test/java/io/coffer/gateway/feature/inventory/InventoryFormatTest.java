@@ -30,7 +30,7 @@ class InventoryFormatTest {
                         false,
                         List.of(InventoryConfiguration.Field.values()),
                         new InventoryConfiguration.Destination("a", null, "d", true, "k")),
-                new Inventory.Route("t:b", 1, true, "arn"),
+                new Inventory.Route("t:b", 1, true, "arn", null),
                 2,
                 new Inventory.Attempt(-3, "g", 4, true),
                 new Inventory.Failure(5, 6, "m"),

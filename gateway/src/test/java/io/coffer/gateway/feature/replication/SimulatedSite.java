@@ -142,6 +142,7 @@ final class SimulatedSite implements AutoCloseable {
                         new SecureRandom()),
                 null,
                 null,
+                (_, _, _) -> {},
                 SwitchSource.of(() -> Switches.DEFAULT),
                 new Remotes(metadata, new Sealer(new byte[32], new SecureRandom()), Outbound.DEFAULT.tenants()),
                 new Tiers(metadata, maps, _ -> null, () -> random, time).classes());

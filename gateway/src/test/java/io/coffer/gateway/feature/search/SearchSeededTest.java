@@ -138,6 +138,7 @@ final class SearchSeededTest {
             metadata,
             new Subscriptions(buckets, new BucketDocuments(metadata, cache)),
             new ChangeLogs(metadata, new ClusterMapCache(metadata, clock), buckets),
+            (_, _, _) -> {},
             new Sealer(new byte[32], new SecureRandom()));
 
     /** The versions of each key, oldest first. A delete marker is empty. */

@@ -17,6 +17,7 @@ import io.coffer.gateway.access.settings.ProfileChanges;
 import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.switches.SwitchSource;
+import io.coffer.gateway.feature.accesslog.LogConfigurations;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.branding.StoredBranding;
 import io.coffer.gateway.feature.domain.Domains;
@@ -94,6 +95,7 @@ public record AdminParts(
         UsageReports usage,
         Quotas quotas,
         Inventories inventories,
+        LogConfigurations logging,
         Searches searches,
         StoredBranding branding,
         BucketEvents events,

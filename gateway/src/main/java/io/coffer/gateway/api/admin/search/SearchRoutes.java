@@ -42,7 +42,10 @@ public final class SearchRoutes {
             @Meaning("The objects in the index.") long indexedObjects,
 
             @Meaning("The changes that the index has not followed yet.")
-            long waitingChanges) {}
+            long waitingChanges,
+
+            @Meaning("The reason why the index is not kept up to date; empty while it is.")
+            String failure) {}
 
     record FoundObject(
             String key,
@@ -141,6 +144,7 @@ public final class SearchRoutes {
         String state = index.on() ? (index.complete() ? "ready" : "building") : (index.walking() ? "removing" : "off");
         long objects =
                 buckets.usage(bucket).stream().mapToLong(UsageReply::objects).sum();
-        return new SearchIndex(bucket.qualifiedName(), state, objects, index.objects(), index.waiting());
+        return new SearchIndex(
+                bucket.qualifiedName(), state, objects, index.objects(), index.waiting(), searches.stop(bucket));
     }
 }

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.event.sender;
 
+import io.coffer.gateway.core.error.WorkStop;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -34,7 +35,7 @@ public record TargetId(String account, String name) {
 
     /** The failures of a target of the cluster name internal hosts, so only operators see their causes. */
     public String failureFor(boolean operator, String cause) {
-        return operator || !belongsToCluster() || cause.isEmpty()
+        return operator || !belongsToCluster() || cause.isEmpty() || WorkStop.isReason(cause)
                 ? cause
                 : "the target does not accept the events; an operator can see the cause";
     }

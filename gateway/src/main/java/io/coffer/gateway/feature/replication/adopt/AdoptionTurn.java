@@ -7,7 +7,9 @@ import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.change.ChangeCursor;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.replica.SourceEntry;
+import io.coffer.gateway.access.work.Need;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.replication.link.ReplicaChecks;
 import io.coffer.gateway.feature.replication.link.Site;
 import io.coffer.gateway.feature.replication.transfer.Attempts;
 import io.coffer.gateway.feature.replication.transfer.Lanes;
@@ -76,6 +78,7 @@ final class AdoptionTurn {
         try (Transfers transfers = new Transfers(lanes)) {
             boolean more = true;
             while (more) {
+                requireRights();
                 if (pass.copying()) {
                     more = copyPage(transfers);
                 } else {
@@ -119,7 +122,19 @@ final class AdoptionTurn {
         }
         renewedNanos = System.nanoTime();
         turn.advance(Long.MAX_VALUE, "");
+        requireRights();
         return turn.wanted().getAsBoolean();
+    }
+
+    /** A bucket may be closed to clients' writes while it is adopted, so only a denial of replicas counts. An abort copies nothing. */
+    private void requireRights() throws RequestException {
+        if (adoption.stage() != Adoption.Stage.ABORTING) {
+            site.rights()
+                    .require(
+                            bucket.owner(),
+                            null,
+                            List.of(new Need.Write(bucket, ReplicaChecks.REPLICATE_OBJECT, Need.ANY_NAME, null)));
+        }
     }
 
     private void finish(Transfers transfers)

@@ -4,6 +4,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.work.WorkRights;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.store.change.Subscriptions;
@@ -20,6 +21,7 @@ public record Site(
         ObjectEncryption encryption,
         AccessLists lists,
         AccessCheck access,
+        WorkRights rights,
         SwitchSource switches,
         Remotes remotes,
         ClassCatalog classes) {

@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.replication.transfer;
 
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.error.WorkStop;
 import io.coffer.gateway.core.outbound.Failures;
 import io.coffer.gateway.store.remote.RemoteException;
 import java.io.IOException;
@@ -54,7 +55,7 @@ public final class Attempts {
             if (OF_CLUSTER.contains(e.error())) {
                 throw e;
             }
-            cause = Failures.line(e.error().code() + ": " + e.getMessage());
+            cause = describe(e);
         } catch (IOException e) {
             if (Thread.currentThread().isInterrupted()
                     || (e instanceof RemoteException remote
@@ -71,7 +72,8 @@ public final class Attempts {
     /** One line about a failure that a transfer has thrown. */
     public static String describe(Exception failure) {
         return switch (failure) {
-            case RequestException e -> Failures.line(e.error().code() + ": " + e.getMessage());
+            case RequestException e ->
+                Failures.line((WorkStop.is(e) ? "" : e.error().code() + ": ") + e.getMessage());
             case RemoteException e -> String.valueOf(e.getMessage());
             default -> Failures.reason(failure);
         };

@@ -3,6 +3,7 @@ package io.coffer.gateway.api.s3.operation.bucket;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.work.Need;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
@@ -14,6 +15,7 @@ import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.xml.NotificationConfiguration;
 import io.coffer.gateway.feature.event.Watches;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
@@ -57,6 +59,11 @@ public final class ListenBucketNotification implements Operation {
                 OK,
                 headers,
                 new S3Response.Content.Stream(
-                        -1, watches.open(bucket, rule, caller.account().id().equals(bucket.owner()))));
+                        -1,
+                        watches.open(
+                                bucket,
+                                rule,
+                                caller.account().id().equals(bucket.owner()),
+                                now -> List.of(new Need.OpenRequest(request, SPEC.actions(), now)))));
     }
 }

@@ -39,12 +39,12 @@ record ReplicationCodec(Replications replications) implements RemovableCodec<Rep
         for (Map.Entry<RemoteBucket, List<ReplicationRule>> one : asked.rules().entrySet()) {
             ReplicationPermissions.require(replications.site(), request, bucket, one.getKey(), one.getValue());
         }
-        replications.replace(bucket, asked.role(), asked.rules());
+        replications.replace(bucket, asked.role(), asked.rules(), request);
     }
 
     @Override
     public void remove(Bucket bucket) throws RequestException {
-        replications.replace(bucket, "", Map.of());
+        replications.removeAll(bucket);
     }
 
     @Override

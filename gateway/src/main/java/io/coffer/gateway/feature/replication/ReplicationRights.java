@@ -1,0 +1,132 @@
+package io.coffer.gateway.feature.replication;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Provenance;
+import io.coffer.common.metadata.replica.RemoteBucket;
+import io.coffer.common.metadata.replica.ReplicationDestination;
+import io.coffer.common.metadata.replica.ReplicationRule;
+import io.coffer.gateway.access.work.Author;
+import io.coffer.gateway.access.work.Need;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.error.WorkStop;
+import io.coffer.gateway.feature.replication.link.Link;
+import io.coffer.gateway.feature.replication.link.ReplicaChecks;
+import io.coffer.gateway.feature.replication.link.Site;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks whether the replication of a bucket to a destination still may go on. It knows both buckets as they were when it was made. The replication of a
+ * pair never stops, because its other site has the same identities, policies and suspensions. Thread-safe.
+ *
+ * @param local the destination if it is a bucket of this cluster. Another store decides about its writes itself
+ */
+record ReplicationRights(
+        Site site,
+        Bucket bucket,
+        ReplicationDestination destination,
+        @Nullable Author author,
+        @Nullable Bucket local) {
+
+    static ReplicationRights of(Site site, Bucket bucket, ReplicationDestination destination)
+            throws IOException, RequestException {
+        RemoteBucket to = destination.bucket();
+        Bucket local = to.isLocal() ? Link.ownBucket(site, bucket, to.bucket()) : null;
+        return new ReplicationRights(site, bucket, destination, Author.decode(destination.author()), local);
+    }
+
+    /** Throws a {@link WorkStop} unless some rule may send a version whose key and tags no policy names. */
+    void requireAny() throws RequestException {
+        List<String> keys = destination.rules().stream()
+                .filter(ReplicationRule::enabled)
+                .map(rule -> Objects.requireNonNullElse(rule.filter().prefix(), "") + Need.ANY_NAME)
+                .distinct()
+                .toList();
+        for (int i = 0; i < keys.size(); i++) {
+            try {
+                require(ofContent(keys.get(i), null));
+                return;
+            } catch (RequestException e) {
+                if (!WorkStop.is(e) || i == keys.size() - 1) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Throws a {@link WorkStop} unless the version may be sent, with its tags, its lock and its ACL. */
+    void require(ObjectVersion version) throws RequestException {
+        ObjectAttributes attributes = version.attributes();
+        List<Need> needs = version.deleteMarker() ? new ArrayList<>() : ofContent(version.key(), attributes.tags());
+        Encryption encryption = attributes.encryption();
+        if (encryption != null && encryption.method() == Encryption.Method.MANAGED_KEY) {
+            needs.add(new Need.Decryption(encryption.key()));
+        }
+        if (local != null) {
+            for (String action : furtherWrites(version, local)) {
+                needs.add(new Need.Write(local, action, version.key(), attributes.tags()));
+            }
+        }
+        require(needs);
+    }
+
+    private List<Need> ofContent(String key, @Nullable Map<String, String> tags) {
+        List<Need> needs = new ArrayList<>();
+        if (!isOfOperator()) {
+            needs.add(new Need.Download(bucket));
+        }
+        needs.add(new Need.Read(bucket, "s3:GetObject", key, tags));
+        needs.add(new Need.Read(bucket, "s3:GetObjectVersionForReplication", key, tags));
+        if (local != null) {
+            needs.add(new Need.Write(local, "s3:PutObject", key, tags));
+            needs.add(new Need.Write(local, ReplicaChecks.REPLICATE_OBJECT, key, tags));
+        }
+        return needs;
+    }
+
+    /** The actions that {@link ReplicaChecks} would ask of the key of another cluster. */
+    private List<String> furtherWrites(ObjectVersion version, Bucket to) throws RequestException {
+        if (version.deleteMarker()) {
+            return List.of("s3:ReplicateDelete", "s3:DeleteObject");
+        }
+        ObjectAttributes attributes = version.attributes();
+        Provenance.Stamps stamps = version.provenance().stamps();
+        List<String> actions = new ArrayList<>();
+        if (stamps.tags() != 0 || !attributes.tags().isEmpty()) {
+            actions.add(stamps.tags() == 0 ? "s3:PutObjectTagging" : "s3:PutObjectVersionTagging");
+        }
+        if (attributes.lock().mode() != null) {
+            actions.add("s3:PutObjectRetention");
+        }
+        if (attributes.lock().hold()) {
+            actions.add("s3:PutObjectLegalHold");
+        }
+        if ((attributes.acl() != null || stamps.acl() != 0)
+                && site.lists().takes(to, site.switches().ofBucket(to), attributes.acl())) {
+            actions.add(stamps.acl() == 0 ? "s3:PutObjectAcl" : "s3:PutObjectVersionAcl");
+        }
+        return List.copyOf(actions);
+    }
+
+    /** The admin API records no author, and names its only rule after the destination. That also identifies the rules of earlier releases. */
+    private boolean isOfOperator() {
+        return destination.kind() == ReplicationDestination.Kind.WRITE_BACK
+                || (author == null
+                        && destination.rules().stream()
+                                .allMatch(rule ->
+                                        rule.id().equals(destination.bucket().toString())));
+    }
+
+    private void require(List<Need> needs) throws RequestException {
+        if (!destination.bucket().isPaired()) {
+            site.rights().require(bucket.owner(), author, needs);
+        }
+    }
+}

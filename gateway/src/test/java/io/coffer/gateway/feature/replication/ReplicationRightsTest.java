@@ -1,0 +1,265 @@
+package io.coffer.gateway.feature.replication;
+
+import static io.coffer.gateway.MemoryGateways.policy;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.identity.EntityKind;
+import io.coffer.common.metadata.identity.Lineage;
+import io.coffer.common.metadata.identity.Role;
+import io.coffer.common.metadata.identity.Session;
+import io.coffer.common.metadata.identity.User;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.replica.RemoteBucket;
+import io.coffer.common.metadata.replica.ReplicationRule;
+import io.coffer.gateway.MemoryGateways;
+import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.access.identity.Sessions;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.switches.Choices;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.feature.replication.link.Link;
+import io.coffer.gateway.feature.replication.link.Site;
+import io.coffer.gateway.store.change.Turn;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A rule from {@code source} to {@code copy} in a whole gateway, while rights come and go. */
+class ReplicationRightsTest {
+    private static final String RULE =
+            "<ReplicationConfiguration><Role>r</Role><Rule><Status>Enabled</Status><Prefix></Prefix>"
+                    + "<Destination><Bucket>arn:aws:s3:::copy</Bucket></Destination></Rule></ReplicationConfiguration>";
+
+    @AutoClose
+    final MemoryGateways store = new MemoryGateways();
+
+    private final MemoryGateways.Client owner = store.newAccount("owner");
+    private final Replications replications = store.gateway.replications();
+    private int written;
+
+    @BeforeEach
+    void createBuckets() {
+        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        for (int version = store.metadata.version(GroupId.ONLY_BUCKETS) + 1;
+                version <= KnownVersions.DISK_FAULTS;
+                version++) {
+            store.metadata.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
+        }
+        for (String bucket : List.of("/source", "/copy")) {
+            owner.ok("PUT", bucket, "");
+            owner.ok(
+                    "PUT",
+                    bucket + "?versioning",
+                    "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>");
+        }
+    }
+
+    private MemoryGateways.Client ruleOf(String user) {
+        store.finishUpgrade();
+        MemoryGateways.Client author = owner.newUser(user);
+        author.ok("PUT", "/source?replication", RULE);
+        return author;
+    }
+
+    private void deny(String bucket, String action, String keys, String more) {
+        owner.ok(
+                "PUT",
+                "/" + bucket + "?policy",
+                policy("{'Effect':'Deny','Action':'%s','Resource':'arn:aws:s3:::%s/%s',%s}"
+                        .formatted(action, bucket, keys, more)));
+    }
+
+    private void takeTurn() throws Exception {
+        store.pass(Duration.ofMinutes(1));
+        Site site = replications.site();
+        replications
+                .consumers((bucket, destination) -> Link.to(site, bucket, destination))
+                .takeTurn(new Turn(
+                        site.metadata(),
+                        GroupId.ONLY_BUCKETS,
+                        store.metadata.bucket("source").id(),
+                        "replication:copy",
+                        1,
+                        () -> true));
+    }
+
+    private DestinationStatus status() throws Exception {
+        return replications.status(store.metadata.bucket("source")).getFirst();
+    }
+
+    private List<String> copies() throws RequestException {
+        return replications.site().objects().versions().list(store.metadata.bucket("copy"), "", "", 0, 100).stream()
+                .map(ObjectVersion::key)
+                .toList();
+    }
+
+    private void write() {
+        owner.ok("PUT", "/source/" + ++written, "x");
+    }
+
+    private void assertWaits(String reason) throws Exception {
+        takeTurn();
+        assertThat(copies()).hasSize(written - 1);
+        assertThat(status().failure()).startsWith("Not permitted: ").contains(reason);
+        assertThat(status().waiting()).isPositive();
+    }
+
+    private void assertArrives() throws Exception {
+        takeTurn();
+        assertThat(copies()).hasSize(written);
+        assertThat(status().failure()).isEmpty();
+        assertThat(status().isCurrent()).isTrue();
+    }
+
+    @Test
+    void aRuleWaitsForItsAuthorOrForAnotherOne() throws Exception {
+        ruleOf("ann");
+        write();
+        owner.manage("POST", "accounts/-/users/ann/disable", Map.of());
+        assertWaits("the author is disabled");
+        owner.manage("POST", "accounts/-/users/ann/enable", Map.of());
+        assertArrives();
+
+        write();
+        owner.permit("users/ann", "{'Effect':'Allow','Action':'s3:*','Resource':'arn:aws:s3:::source/*'}");
+        assertWaits("user/ann no longer has the permission s3:PutObject in the bucket copy");
+
+        owner.manage("DELETE", "accounts/-/users/ann?force=true", Map.of());
+        owner.newUser("ann");
+        owner.manage("POST", "buckets/source/replication/resync", Map.of());
+        assertWaits("the author no longer exists");
+        assertThat(owner.admin("POST", "/v1/buckets/source/replication/verify").text())
+                .contains("the author no longer exists");
+        ruleOf("bob");
+        assertArrives();
+    }
+
+    @Test
+    void aRuleObeysBothPoliciesTheAccessModeAndASuspension() throws Exception {
+        ruleOf("ann");
+        write();
+        deny("source", "s3:GetObjectVersionForReplication", "*", "'Principal':'*'");
+        assertWaits("statement 1 of the policy of the bucket source denies");
+        owner.ok("DELETE", "/source?policy", "");
+        deny("copy", "s3:ReplicateObject", "*", "'Principal':'*','Condition':{'StringEquals':{'aws:username':'ann'}}");
+        assertWaits("of the bucket copy denies s3:ReplicateObject");
+        owner.ok("DELETE", "/copy?policy", "");
+        store.set("source", Switch.ACCESS_MODE, Choices.AccessMode.WRITE_ONLY);
+        assertWaits("write-only");
+        store.set("source", Switch.ACCESS_MODE, Choices.AccessMode.NORMAL);
+        owner.setEnabled(false);
+        assertWaits("suspended");
+        owner.setEnabled(true);
+        assertArrives();
+    }
+
+    @Test
+    void deniedKeysAndTagsWaitWhileTheOthersGoOn() throws Exception {
+        ruleOf("ann");
+        deny(
+                "source",
+                "s3:GetObject",
+                "*",
+                "'Principal':'*','Condition':{'StringNotEquals':{'s3:ExistingObjectTag/t':'open'}}");
+        deny("copy", "s3:PutObject", "private/*", "'Principal':'*'");
+        owner.ok("PUT", "/source/untagged", "x");
+        owner.ok("PUT", "/source/private/a", "x", "x-amz-tagging", "t=open");
+        owner.ok("PUT", "/source/open", "x", "x-amz-tagging", "t=open");
+        takeTurn();
+        assertThat(copies()).containsExactly("open");
+        assertThat(status().failure()).isEmpty();
+        assertThat(status().failed())
+                .hasSize(2)
+                .allSatisfy(one ->
+                        assertThat(one.cause()).startsWith("Not permitted: ").doesNotContain(one.key()));
+
+        owner.ok("DELETE", "/source?policy", "");
+        owner.ok("DELETE", "/copy?policy", "");
+        written = 3;
+        assertArrives();
+    }
+
+    @Test
+    void aRuleOfAnEarlierVersionStopsOnlyForADenialOfEveryAuthor() throws Exception {
+        owner.newUser("ann").ok("PUT", "/source?replication", RULE);
+        assertThat(status().destination().author()).isEmpty();
+        store.finishUpgrade();
+        owner.manage("DELETE", "accounts/-/users/ann?force=true", Map.of());
+        for (String others : List.of(
+                "'Principal':'*','Condition':{'Bool':{'aws:SecureTransport':'false'}}",
+                "'Principal':'*','Condition':{'NotIpAddress':{'aws:SourceIp':'10.0.0.0/8'}}",
+                "'Principal':'*','Condition':{'Null':{'s3:x-amz-server-side-encryption':'true'}}",
+                "'Principal':'*','Condition':{'StringNotEquals':{'aws:username':'ann'}}",
+                "'NotPrincipal':{'AWS':'arn:aws:iam::" + owner.account.id() + ":user/owner'}")) {
+            deny("copy", "s3:PutObject", "*", others);
+            write();
+            assertArrives();
+        }
+        write();
+        deny("copy", "s3:PutObject", "*", "'Principal':'*'");
+        assertWaits("denies s3:PutObject");
+        owner.ok("DELETE", "/copy?policy", "");
+        store.set("source", Switch.ACCESS_MODE, Choices.AccessMode.WRITE_ONLY);
+        assertWaits("write-only");
+
+        replications.set(
+                store.metadata.bucket("source"),
+                new RemoteBucket("", "copy"),
+                List.of(ReplicationRule.ofAll("copy", "")));
+        assertArrives();
+    }
+
+    @Test
+    void theRuleOfARoleOutlastsItsSessionButNotItsPolicy() throws Exception {
+        store.finishUpgrade();
+        String trust =
+                policy("{'Effect':'Allow','Action':'sts:AssumeRole','Principal':{'AWS':'" + owner.account.id() + "'}}");
+        owner.manage("POST", "accounts/-/roles", Map.of("name", "copier", "trustPolicy", trust));
+        owner.permit(
+                "roles/copier",
+                "{'Effect':'Allow','Action':'s3:*','Resource':'*','Condition':{'StringEquals':{'jwt:sub':'ann','aws:PrincipalTag/team':'a'}}}");
+        Identities identities = store.gateway.identities();
+        Sessions.Issued issued = identities
+                .sessions()
+                .ofRole(
+                        identities.entities().require(Role.class, owner.account.id(), "copier"),
+                        new Lineage(
+                                owner.account.id(),
+                                identities
+                                        .entities()
+                                        .create(
+                                                Caller.GATEWAY,
+                                                new User(identities
+                                                        .entities()
+                                                        .newInfo(EntityKind.USER, owner.account.id(), "ann")))
+                                        .id(),
+                                0,
+                                "",
+                                0),
+                        new Session.Terms("s", "", List.of(), Map.of("team", "a"), Map.of("jwt:sub", List.of("ann"))),
+                        Duration.ofMinutes(15));
+        store.withKey(
+                        owner.account,
+                        issued.session().accessKey(),
+                        issued.session().secret())
+                .ok("PUT", "/source?replication", RULE, "x-amz-security-token", issued.token());
+        store.pass(Duration.ofDays(1));
+        owner.manage("POST", "accounts/-/roles/copier/revoke-sessions", Map.of());
+        write();
+        assertArrives();
+
+        write();
+        owner.permit(
+                "roles/copier",
+                "{'Effect':'Allow','Action':'s3:*','Resource':'*','Condition':{'StringEquals':{'jwt:sub':'bob'}}}");
+        assertWaits("role/copier no longer has the permission");
+    }
+}
