@@ -103,7 +103,8 @@ public final class Replications implements Measured {
                 .toList();
         List<ReplicationRule> theirs =
                 others.stream().flatMap(one -> one.rules().stream()).toList();
-        if (theirs.stream().anyMatch(ReplicationRule::prefixOfRule)) {
+        // The rule of a pair is no part of the configuration that clients see.
+        if (!to.isPaired() && theirs.stream().anyMatch(ReplicationRule::prefixOfRule)) {
             throw new RequestException(
                     RequestError.INVALID_REQUEST,
                     "The bucket's replication rules have no Filter, so they allow only one destination.");
