@@ -24,7 +24,8 @@ export function EditLimits({ limits, onClose, ...subject }: Props & { limits: Li
   const [typed, setTyped] = useState<Record<string, string>>({});
   const [focused, setFocused] = useState("");
   const read = (field: Field) => {
-    const stored = limits?.[field.name] ?? null;
+    const automatic = field.name === "entries" && (limits?.automaticEntries ?? true);
+    const stored = automatic ? 0 : (limits?.[field.name] ?? null);
     const text = typed[field.name] ?? (stored === null ? "" : field.write(stored));
     return { ...field, text, value: text.trim() ? field.parse(text.trim()) : undefined };
   };
@@ -39,7 +40,7 @@ export function EditLimits({ limits, onClose, ...subject }: Props & { limits: Li
     option,
     value === undefined ? "none" : Number.isNaN(value) ? text : write(value).replace(" ", ""),
   ]);
-  const limited = meters.some(({ value }) => value !== undefined);
+  const limited = meters.some(({ name, value }) => value !== undefined && (name !== "entries" || value !== 0));
   return (
     <FormDialog
       title={family.texts.of(holder.name)}

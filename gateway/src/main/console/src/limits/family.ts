@@ -33,6 +33,8 @@ export interface Meter extends Field {
   format: (value: number) => string;
   /** The width of its column in the list, in pixels. */
   width: number;
+  /** Whether the list shows the use even without a limit. */
+  showsUseAlone?: boolean;
 }
 
 export const QUOTA_ROUTES = {

@@ -33,11 +33,12 @@ function holderName(limits: Limits) {
   return <NameLink to={pages[kind]}>{limits.name}</NameLink>;
 }
 
-function limitWithUse({ name, used, format }: Meter, { [name]: limit = null, [used]: use = null }: Limits) {
-  if (limit === null) return "–";
+function limitWithUse({ name, used, format, showsUseAlone }: Meter, limits: Limits) {
+  const { [name]: limit = null, [used]: use = null } = limits;
+  if (limit === null && !showsUseAlone) return "–";
   return (
     <>
-      {format(limit)}
+      {limit === null ? "–" : format(limit)}
       {use !== null && (
         <Text size="xs" c="dimmed" lh={1.1}>
           {t.used(format(use))}

@@ -16,6 +16,17 @@ export const QUOTA: Family = {
   meters: [
     { name: "bytes", used: "usedBytes", option: "--bytes", ...size },
     { name: "objects", used: "usedObjects", option: "--objects", ...number },
+    {
+      name: "entries",
+      used: "usedEntries",
+      option: "--entries",
+      ...number,
+      // The admin API has 0 for the automatic limit.
+      parse: (text) => (text === "auto" ? 0 : parseCount(text) || Number.NaN),
+      write: (value) => (value ? `${value}` : "auto"),
+      error: t.errors.entries,
+      showsUseAlone: true,
+    },
     { name: "buckets", used: "usedBuckets", option: "--buckets", ...number },
   ],
   options: [

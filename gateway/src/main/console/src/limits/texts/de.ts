@@ -54,6 +54,7 @@ export const de: typeof en = {
   fields: {
     bytes: "Größe",
     objects: "Objekte",
+    entries: "Metadateneinträge",
     buckets: "Buckets",
     softPercent: "Warnschwelle in Prozent",
     reads: "Lesen",
@@ -65,6 +66,7 @@ export const de: typeof en = {
   hints: {
     bytes: "Alle Versionen und hochgeladenen Teile zählen. Geben Sie eine Einheit an, etwa 500 GiB oder 1,5 TB.",
     objects: "Alle Versionen und unfertigen Uploads zählen.",
+    entries: "Versionen, Löschmarkierungen und Uploads zählen. Der Wert auto folgt den anderen Grenzen.",
     buckets: "Auch leere Buckets zählen.",
     softPercent: "Das Kontingent warnt ab diesem Anteil einer Grenze.",
     reads: "Lesende Anfragen pro Sekunde, etwa 500/s.",
@@ -76,6 +78,7 @@ export const de: typeof en = {
   errors: {
     size: "Geben Sie eine Zahl mit höchstens zwei Nachkommastellen und eine Einheit wie MiB, GB oder TiB ein.",
     count: "Geben Sie eine ganze Zahl ohne Trennzeichen ein.",
+    entries: "Geben Sie auto oder eine ganze Zahl ab 1 ohne Trennzeichen ein.",
     percent: "Geben Sie eine ganze Zahl von 1 bis 100 ein.",
     requestRate: "Geben Sie eine ganze Zahl ab 1 ohne Trennzeichen ein.",
     bandwidth:

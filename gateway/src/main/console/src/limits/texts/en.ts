@@ -50,6 +50,7 @@ export const en = {
   fields: {
     bytes: "Size",
     objects: "Objects",
+    entries: "Metadata entries",
     buckets: "Buckets",
     softPercent: "Warning level in percent",
     reads: "Reads",
@@ -61,6 +62,7 @@ export const en = {
   hints: {
     bytes: "All versions and uploaded parts count. Give a unit, as in 500 GiB or 1.5 TB.",
     objects: "All versions and unfinished uploads count.",
+    entries: "Versions, delete markers and uploads count. The value auto follows the other limits.",
     buckets: "Empty buckets count too.",
     softPercent: "The quota warns from this share of any limit.",
     reads: "GET and HEAD requests per second, as in 500/s.",
@@ -72,6 +74,7 @@ export const en = {
   errors: {
     size: "Enter a number with at most two decimals, and a unit such as MiB, GB or TiB.",
     count: "Enter a whole number without separators.",
+    entries: "Enter auto, or a whole number of at least 1 without separators.",
     percent: "Enter a whole number from 1 to 100.",
     requestRate: "Enter a whole number of at least 1, without separators.",
     bandwidth:

@@ -55,6 +55,7 @@ export const ko: typeof en = {
   fields: {
     bytes: "크기",
     objects: "객체",
+    entries: "메타데이터 항목",
     buckets: "버킷",
     softPercent: "경고 기준(%)",
     reads: "읽기",
@@ -66,6 +67,7 @@ export const ko: typeof en = {
   hints: {
     bytes: "모든 버전과 업로드된 파트가 포함됩니다. 500 GiB나 1.5 TB처럼 단위를 함께 입력하세요.",
     objects: "모든 버전과 완료되지 않은 업로드가 포함됩니다.",
+    entries: "버전, 삭제 마커, 업로드가 포함됩니다. auto는 다른 한도를 따릅니다.",
     buckets: "빈 버킷도 포함됩니다.",
     softPercent: "어느 한도든 이 비율에 이르면 경고합니다.",
     reads: "초당 읽기 요청 수입니다. 예: 500/s",
@@ -77,6 +79,7 @@ export const ko: typeof en = {
   errors: {
     size: "소수점 이하 두 자리까지의 숫자와 MiB, GB, TiB 같은 단위를 입력하세요.",
     count: "구분 기호 없이 정수를 입력하세요.",
+    entries: "auto 또는 구분 기호 없는 1 이상의 정수를 입력하세요.",
     percent: "1에서 100 사이의 정수를 입력하세요.",
     requestRate: "구분 기호 없이 1 이상의 정수를 입력하세요.",
     bandwidth: "1 KiB/s 이상의 값을 소수점 이하 두 자리까지, MB/s(바이트)나 Mbit/s(비트) 같은 단위와 함께 입력하세요.",

@@ -16,14 +16,21 @@ import tools.jackson.databind.node.MissingNode;
 final class Limits {
     private Limits() {}
 
-    record Quota(Optional<DataSize> bytes, Optional<Long> objects, Optional<Long> buckets, Optional<Long> softPercent) {
+    record Quota(
+            Optional<DataSize> bytes,
+            Optional<Long> objects,
+            Optional<Long> entries,
+            Optional<Long> buckets,
+            Optional<Long> softPercent) {
         Quota {
             Declaration.require(objects.orElse(0L) >= 0, "objects must not be negative");
+            Declaration.require(entries.orElse(1L) >= 1, "entries is at least 1");
             Declaration.require(buckets.orElse(0L) >= 0, "buckets must not be negative");
             Declaration.require(
                     softPercent.orElse(1L) >= 1 && softPercent.orElse(1L) <= 100, "soft-percent is 1 to 100");
             Declaration.require(
-                    bytes.isPresent() || objects.isPresent() || buckets.isPresent(), "give bytes, objects or buckets");
+                    bytes.isPresent() || objects.isPresent() || entries.isPresent() || buckets.isPresent(),
+                    "give bytes, objects, entries or buckets");
         }
 
         /** @param holder the path of the tenant, account or bucket in the admin API */
@@ -37,6 +44,8 @@ final class Limits {
                             bytes.map(DataSize::bytes),
                             "objects",
                             objects,
+                            "entries",
+                            entries,
                             "buckets",
                             buckets,
                             "softPercent",

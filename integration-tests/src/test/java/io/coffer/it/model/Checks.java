@@ -304,6 +304,16 @@ final class Checks {
             if (quota.has("bytes") && quota.path("usedBytes").asLong() != used) {
                 scene.report(Finding.of(Promise.QUOTAS, bucket + " has " + used + " bytes, and the quota " + quota));
             }
+            // Versions and uploads count as both objects and entries, and no upload has parts now.
+            long markers =
+                    observed.in(bucket).filter(seen -> seen.listed().isMarker()).count();
+            if (quota.has("bytes")
+                    && quota.path("usedEntries").asLong()
+                                    - quota.path("usedObjects").asLong()
+                            != markers) {
+                scene.report(Finding.of(
+                        Promise.QUOTAS, bucket + " has " + markers + " delete markers, and the quota " + quota));
+            }
             // A limit may be set below the use, so it binds only if it has been the same for a whole round.
             if (quota.has("bytes")
                     && before != null

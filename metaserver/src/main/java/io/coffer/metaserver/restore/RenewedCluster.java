@@ -226,7 +226,7 @@ final class RenewedCluster {
             AllowanceRules.count(
                     group,
                     wanted.settings().quotas(),
-                    Usage.of(group, wanted.partition().id()).quantity());
+                    Usage.of(group, wanted.partition().id()).charge(group));
             byte[] row = Keys.partition(wanted.partition().id());
             StoredPartition found = group.get(BucketRows.PARTITIONS, row);
             // One that is being deleted is as far as it was: whoever goes on with that closes or reopens it.

@@ -14,7 +14,6 @@ import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.encryption.RenewSeals;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.TransferCommand;
-import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.SetAllowance;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.replica.ReplicaCommand;
@@ -30,7 +29,6 @@ import io.coffer.metaserver.state.bucket.PartitionRules;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.bucket.Usage;
 import io.coffer.metaserver.state.change.ChangeRules;
-import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.encryption.SealRules;
 import io.coffer.metaserver.state.object.ContentRules;
 import io.coffer.metaserver.state.object.ObjectRules;
@@ -88,12 +86,10 @@ public final class BucketGroupRules implements GroupRules {
             return dispatch(tx, stamp, command);
         }
         PartitionId partition = stored.partition().id();
-        Quantity before = Usage.of(tx, partition).quantity();
+        Usage before = Usage.of(tx, partition);
         Reply reply = dispatch(tx, stamp, command);
         AllowanceRules.spend(
-                tx,
-                stored.settings().quotas(),
-                Usage.of(tx, partition).quantity().above(before));
+                tx, stored.settings().quotas(), Usage.of(tx, partition).growthSince(before, tx));
         return reply;
     }
 
@@ -112,7 +108,7 @@ public final class BucketGroupRules implements GroupRules {
         };
     }
 
-    /** The partition whose use a command can raise; null if it can raise none. */
+    /** The partition whose use a command can raise; null if it can raise none, or is a deletion, whose rules charge each key by itself. */
     private static @Nullable PartitionRef mayGrow(Command<?> command) {
         return switch (command) {
             case ObjectCommand<?> aboutObjects ->
@@ -150,7 +146,7 @@ public final class BucketGroupRules implements GroupRules {
             case RewriteCommand<?> c -> RewriteRules.apply(tx, stamp, c);
             case TierCommand<?> c -> TierRules.apply(tx, stamp, c);
             case RenewSeals c -> SealRules.renew(tx, c);
-            case RaiseGroupVersion c -> ClusterVersionRules.raise(tx, c.version());
+            case RaiseGroupVersion c -> PartitionRules.raiseVersion(tx, c.version());
             case ChangeCommand.SetSubscriptions c -> PartitionRules.subscribe(tx, stamp, c);
             case ChangeCommand<?> c -> ChangeRules.apply(tx, stamp, c);
             case UpdateSearchIndex c -> SearchRules.update(tx, stamp, c);

@@ -2,20 +2,33 @@ package io.coffer.common.metadata.quota;
 
 import io.coffer.proto.metadata.QuotaMessages;
 
-/** Bytes and objects, as quotas count them. Each operation treats the two separately. */
-public record Quantity(long bytes, long objects) {
+/**
+ * Bytes, objects and metadata entries, as quotas count them. Each operation treats the three separately.
+ *
+ * @param entries versions, delete markers, uploads and surplus parts; 0 in records of usage, and before cluster version 7
+ */
+public record Quantity(long bytes, long objects, long entries) {
     public static final Quantity ZERO = new Quantity(0, 0);
 
+    public Quantity(long bytes, long objects) {
+        this(bytes, objects, 0);
+    }
+
+    public Quantity withEntries(long count) {
+        return new Quantity(bytes, objects, count);
+    }
+
     public Quantity plus(Quantity other) {
-        return new Quantity(bytes + other.bytes, objects + other.objects);
+        return new Quantity(bytes + other.bytes, objects + other.objects, entries + other.entries);
     }
 
     public Quantity minus(Quantity other) {
-        return new Quantity(bytes - other.bytes, objects - other.objects);
+        return new Quantity(bytes - other.bytes, objects - other.objects, entries - other.entries);
     }
 
     public Quantity atLeast(Quantity other) {
-        return new Quantity(Math.max(bytes, other.bytes), Math.max(objects, other.objects));
+        return new Quantity(
+                Math.max(bytes, other.bytes), Math.max(objects, other.objects), Math.max(entries, other.entries));
     }
 
     /** The part of this that lies above the other; never negative. */
@@ -25,17 +38,20 @@ public record Quantity(long bytes, long objects) {
 
     /** Whether this much room suffices. Negative room suffices for a need of zero. */
     public boolean covers(Quantity need) {
-        return need.bytes <= Math.max(0, bytes) && need.objects <= Math.max(0, objects);
+        return need.bytes <= Math.max(0, bytes)
+                && need.objects <= Math.max(0, objects)
+                && need.entries <= Math.max(0, entries);
     }
 
     public QuotaMessages.Quantity toMessage() {
         return QuotaMessages.Quantity.newBuilder()
                 .setBytes(bytes)
                 .setObjects(objects)
+                .setEntries(entries)
                 .build();
     }
 
     public static Quantity fromMessage(QuotaMessages.Quantity m) {
-        return new Quantity(m.getBytes(), m.getObjects());
+        return new Quantity(m.getBytes(), m.getObjects(), m.getEntries());
     }
 }

@@ -35,7 +35,7 @@ public record Quota(
 
     /** The part of the limits that can still be granted. It is negative if the groups use more than the limits. */
     public Quantity free() {
-        return ledger.stream().map(LedgerEntry::committed).reduce(limits.stored(), Quantity::minus);
+        return ledger.stream().map(LedgerEntry::committed).reduce(limits.inForce(), Quantity::minus);
     }
 
     /** A group's entry, which is blank if the ledger has none. */

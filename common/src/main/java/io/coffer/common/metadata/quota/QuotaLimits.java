@@ -7,13 +7,25 @@ import io.coffer.proto.metadata.QuotaMessages;
 /**
  * The limits of a quota, each of which may be {@link #UNLIMITED}.
  *
+ * @param stored its entries may also be {@link #AUTOMATIC} or {@link #UNSTATED}
  * @param softPercent the share of any limit from which the quota warns; 0 for no warning
  * @param setBy the lowest authority that may change them
  */
 public record QuotaLimits(Quantity stored, long buckets, int softPercent, Authority setBy) {
     public static final long UNLIMITED = Long.MAX_VALUE;
 
+    /** A limit on entries that follows from the other limits. */
+    public static final long AUTOMATIC = -1;
+
+    /** In a command, it keeps a quota's limit on entries, and gives a new quota the automatic one. A stored quota then has no such limit. */
+    public static final long UNSTATED = 0;
+
     private static final Quantity UNLIMITED_QUANTITY = new Quantity(UNLIMITED, UNLIMITED);
+
+    // The terms of the automatic limit. All replicas must agree on them, so a change needs a new cluster version.
+    private static final long BASE_ENTRIES = 1000;
+    private static final long ENTRIES_PER_OBJECT = 2;
+    private static final long BYTES_PER_ENTRY = 1024;
 
     /** The parties that set quotas and rate limits, from the lowest to the highest. */
     public enum Authority {
@@ -54,7 +66,29 @@ public record QuotaLimits(Quantity stored, long buckets, int softPercent, Author
     }
 
     public boolean isUnlimited() {
-        return stored.equals(UNLIMITED_QUANTITY) && buckets == UNLIMITED;
+        return stored.bytes() == UNLIMITED
+                && stored.objects() == UNLIMITED
+                && entries() == UNLIMITED
+                && buckets == UNLIMITED;
+    }
+
+    /** The limits on bytes, objects and entries, each as a number or {@link #UNLIMITED}. */
+    public Quantity inForce() {
+        return stored.withEntries(entries());
+    }
+
+    public QuotaLimits withEntries(long entries) {
+        return new QuotaLimits(stored.withEntries(entries), buckets, softPercent, setBy);
+    }
+
+    private long entries() {
+        if (stored.entries() != AUTOMATIC) {
+            return stored.entries() == UNSTATED ? UNLIMITED : stored.entries();
+        }
+        if (stored.objects() < (UNLIMITED - BASE_ENTRIES) / ENTRIES_PER_OBJECT) {
+            return BASE_ENTRIES + ENTRIES_PER_OBJECT * stored.objects();
+        }
+        return stored.bytes() == UNLIMITED ? UNLIMITED : BASE_ENTRIES + stored.bytes() / BYTES_PER_ENTRY;
     }
 
     public QuotaMessages.QuotaLimits toMessage() {

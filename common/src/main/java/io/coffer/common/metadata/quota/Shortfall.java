@@ -12,15 +12,22 @@ import java.util.Arrays;
  */
 public record Shortfall(long quota, Quantity growth, Quantity wanted) {
     public RefusedException toRefusal() {
+        // Replies are stored, so a group that counts no entries yet must give the text of earlier releases.
+        String entries =
+                growth.entries() == 0 && wanted.entries() == 0 ? "" : " " + growth.entries() + " " + wanted.entries();
         return new RefusedException(
                 Refusal.NO_ALLOWANCE,
-                quota + " " + growth.bytes() + " " + growth.objects() + " " + wanted.bytes() + " " + wanted.objects());
+                quota + " " + growth.bytes() + " " + growth.objects() + " " + wanted.bytes() + " " + wanted.objects()
+                        + entries);
     }
 
     public static Shortfall of(RefusedException refused) {
-        long[] numbers = Arrays.stream(refused.detail().split(" "))
+        long[] numbers = Arrays.stream((refused.detail() + " 0 0").split(" "))
                 .mapToLong(Long::parseLong)
                 .toArray();
-        return new Shortfall(numbers[0], new Quantity(numbers[1], numbers[2]), new Quantity(numbers[3], numbers[4]));
+        return new Shortfall(
+                numbers[0],
+                new Quantity(numbers[1], numbers[2], numbers[5]),
+                new Quantity(numbers[3], numbers[4], numbers[6]));
     }
 }

@@ -11,7 +11,8 @@ import picocli.CommandLine.Option;
 /** {@code coffer admin quota}. */
 @Command(
         name = "quota",
-        description = "Quotas: hard limits on the bytes, objects and buckets of a tenant, an account or a bucket.",
+        description =
+                "Quotas: hard limits on the bytes, objects, metadata entries and buckets of a tenant, an account or a bucket.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class QuotaCommand extends LimitsNoun {
@@ -29,6 +30,8 @@ final class QuotaCommand extends LimitsNoun {
                         "bytes",
                         "usedObjects",
                         "objects",
+                        "usedEntries",
+                        "entries",
                         "usedBuckets",
                         "buckets"),
                 "quotas");
@@ -58,6 +61,13 @@ final class QuotaCommand extends LimitsNoun {
                     @Nullable
                     String objects,
             @Option(
+                            names = "--entries",
+                            paramLabel = "N",
+                            description =
+                                    "The limit on metadata entries, such as versions and delete markers. The default of a new quota is 'auto', which follows its other limits.")
+                    @Nullable
+                    String entries,
+            @Option(
                             names = "--buckets",
                             paramLabel = "N",
                             description = "The limit on the buckets of a tenant or an account.")
@@ -79,8 +89,20 @@ final class QuotaCommand extends LimitsNoun {
                 new Limit(
                         "--bytes", "bytes", bytes, text -> DataSize.parse(text).bytes()),
                 new Limit("--objects", "objects", objects, QuotaCommand::count),
+                new Limit("--entries", "entries", entries, QuotaCommand::entries),
                 new Limit("--buckets", "buckets", buckets, QuotaCommand::count),
                 new Limit("--soft-percent", "softPercent", softPercent, text -> count(text.replaceFirst(" ?%$", ""))));
+    }
+
+    /** The admin API has 0 for the automatic limit. */
+    private static long entries(String text) {
+        if (text.equalsIgnoreCase("auto")) {
+            return 0;
+        }
+        if (count(text) == 0) {
+            throw new IllegalArgumentException("give at least 1, 'auto' or 'none'");
+        }
+        return count(text);
     }
 
     private static long count(String text) {

@@ -63,7 +63,7 @@ final class QuotaCalls {
         quotas.change(
                 bucket,
                 old -> new QuotaLimits(
-                        new Quantity(bytes, old.stored().objects()),
+                        new Quantity(bytes, old.stored().objects(), old.stored().entries()),
                         old.buckets(),
                         old.softPercent(),
                         authority(call.caller())));

@@ -20,6 +20,7 @@ import java.util.function.LongPredicate;
 
 /** Reads the use of all quotas for metrics and alarms, less often the more quotas and groups there are, and finishes the changes that a gateway has left. */
 public final class QuotaSurvey implements Measured {
+    private static final String ENTRIES = "entries";
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(15);
     private static final Duration PAUSE_PER_QUOTA = Duration.ofMillis(3);
 
@@ -33,15 +34,19 @@ public final class QuotaSurvey implements Measured {
             QuotaLimits limits = use.quota().limits();
             export(scrape, use, "bytes", limits.stored().bytes(), use.used().bytes());
             export(scrape, use, "objects", limits.stored().objects(), use.used().objects());
+            export(scrape, use, ENTRIES, limits.inForce().entries(), use.used().entries());
             export(scrape, use, "buckets", limits.buckets(), use.buckets());
         }));
     }
 
     private static void export(MetricSet scrape, QuotaUse use, String resource, long limit, long used) {
+        MetricSet series = scrape.labelled(
+                "kind", use.quota().holder().kind(), "name", use.quota().name(), "resource", resource);
         if (limit != QuotaLimits.UNLIMITED) {
-            MetricSet series = scrape.labelled(
-                    "kind", use.quota().holder().kind(), "name", use.quota().name(), "resource", resource);
             series.gauge("coffer.quota.limit", "A limit of a quota", () -> limit);
+        }
+        // Entries take shared space, so operators see them before they set a limit.
+        if (limit != QuotaLimits.UNLIMITED || resource.equals(ENTRIES)) {
             series.gauge("coffer.quota.used", "The use that counts towards that limit", () -> used);
         }
     }

@@ -85,6 +85,11 @@ public final class Quotas {
                 .orElseGet(() -> QuotaLimits.none(QuotaLimits.Authority.ACCOUNT));
     }
 
+    /** Whether the cluster's version can store a limit on metadata entries. */
+    public boolean limitsEntries() throws RequestException {
+        return metadata.hasReached(KnownVersions.EVENT_HOLDS);
+    }
+
     /** Finishes the change of a holder's quota that the move of an account has begun. */
     public void enforce(QuotaHolder holder) throws RefusedException, RequestException {
         enforce(ask(new QuotaQuery.FindQuota(holder)).first());

@@ -45,7 +45,7 @@ public final class Allowances {
     private static final int MAX_THREADS = 64;
 
     /** With so much ungranted room beyond a write, a second-old view of the ledger is exact enough. */
-    private static final Quantity AMPLE = new Quantity(1L << 30, 1000);
+    private static final Quantity AMPLE = new Quantity(1L << 30, 1000, 1000);
 
     private final MetadataService metadata;
     private final Recent<Place, Allowance> recent;

@@ -17,7 +17,7 @@ public record QuotaUse(Quota quota, Quantity used, long buckets) {
 
     /** The limits minus the use, which may be negative. */
     public Quantity left() {
-        return quota.limits().stored().minus(used);
+        return quota.limits().inForce().minus(used);
     }
 
     /** Whether the use has reached this share of any limit. */
@@ -25,6 +25,7 @@ public record QuotaUse(Quota quota, Quantity used, long buckets) {
         QuotaLimits limits = quota.limits();
         return hasReached(used.bytes(), limits.stored().bytes(), percent)
                 || hasReached(used.objects(), limits.stored().objects(), percent)
+                || hasReached(used.entries(), limits.inForce().entries(), percent)
                 || hasReached(buckets, limits.buckets(), percent);
     }
 
@@ -42,7 +43,7 @@ public record QuotaUse(Quota quota, Quantity used, long buckets) {
 
     /** QUOTA_EXCEEDED unless the use may grow by this much. */
     void requireRoom(Quantity growth) throws RefusedException {
-        Quantity limits = quota.limits().stored();
+        Quantity limits = quota.limits().inForce();
         if (!left().covers(new Quantity(growth.bytes(), 0))) {
             String rounded = " The use is %s of %s, including any old versions and unfinished uploads."
                     .formatted(
@@ -54,8 +55,15 @@ public record QuotaUse(Quota quota, Quantity used, long buckets) {
                                     .detail()
                             + rounded);
         }
-        if (!left().covers(growth)) {
+        if (!left().covers(growth.withEntries(0))) {
             throw quota.exceeded("objects", limits.objects(), used.objects(), growth.objects());
+        }
+        if (!left().covers(growth)) {
+            throw new RefusedException(
+                    Refusal.QUOTA_EXCEEDED,
+                    quota.exceeded("metadata entries", limits.entries(), used.entries(), growth.entries())
+                                    .detail()
+                            + " Delete versions or delete markers by their ids, or abort unfinished uploads.");
         }
     }
 }

@@ -83,7 +83,7 @@ final class BodyIngest {
         if (!bytes.shared()) {
             ObjectLimits.checkPutSize(bytes.maxLength());
         }
-        Quantity added = new Quantity(bytes.minLength(), objects);
+        Quantity added = new Quantity(bytes.minLength(), objects, objects);
         metadata.allowances().checkEarly(target.bucket(), target.key(), added, () -> added.above(replaced.find()));
         return target;
     }
@@ -107,7 +107,8 @@ final class BodyIngest {
         // The cached bucket may lack a new quota, which would refuse the commit.
         Bucket bucket = metadata.bucket(object.bucket().qualifiedName());
         Quantity freed = check.inParts() || bucket.quotas().isEmpty() ? Quantity.ZERO : replacedBy(object);
-        Quantity growth = new Quantity(check.bytes(), check.inParts() ? 0 : 1).above(freed);
+        int objects = check.inParts() ? 0 : 1;
+        Quantity growth = new Quantity(check.bytes(), objects, objects).above(freed);
         long left = metadata.allowances().requireRoom(bucket, growth);
         return Math.min(
                 freed.bytes() + Math.min(left, Long.MAX_VALUE - freed.bytes()), writer.room(bucket, check.bytes()));
@@ -127,7 +128,7 @@ final class BodyIngest {
         }
         try {
             ObjectVersion replaced = lookup.find(object.bucket(), object.key(), VersionSelector.NULL);
-            return replaced == null ? Quantity.ZERO : new Quantity(replaced.size(), 1);
+            return replaced == null ? Quantity.ZERO : new Quantity(replaced.size(), 1, 1);
         } catch (RequestException e) {
             if (e.error() == RequestError.NO_SUCH_VERSION) {
                 return Quantity.ZERO;

@@ -70,9 +70,15 @@ public final class ObjectErrors {
 
     /** For one of many deletions. */
     public static RequestException refused(Refusal refusal, DeleteTarget target) {
-        return refusal == Refusal.PRECONDITION_FAILED
-                ? WriteConditions.failed(target)
-                : Refusals.toS3(new RefusedException(refusal));
+        return switch (refusal) {
+            case PRECONDITION_FAILED -> WriteConditions.failed(target);
+            case QUOTA_EXCEEDED ->
+                Refusals.toS3(
+                        new RefusedException(
+                                refusal,
+                                "The key has no current object, and a quota of metadata entries has no room for its delete marker."));
+            default -> Refusals.toS3(new RefusedException(refusal));
+        };
     }
 
     static RequestException noSuchUpload(String uploadId) {

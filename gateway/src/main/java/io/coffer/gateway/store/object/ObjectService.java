@@ -34,6 +34,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.payload.DataKeys;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -388,11 +389,7 @@ public final class ObjectService {
         ObjectLookup.requireKnown(metadata, bucket, target.version());
         adopted.learn(bucket, List.of(target.key()));
         try {
-            DeleteReply reply = metadata.submit(
-                    bucket,
-                    target.key(),
-                    partition ->
-                            new ObjectCommand.DeleteObject(partition, target, bucket.versioning(), bucket.owner()));
+            DeleteReply reply = submitDeletion(bucket, target);
             if (reply.refusal() != null) {
                 throw new RefusedException(reply.refusal());
             }
@@ -428,6 +425,7 @@ public final class ObjectService {
                                         ref -> new ObjectCommand.DeleteObjects(
                                                 ref, some, bucket.versioning(), bucket.owner()))
                                 .replies();
+                        answered = withGrants(bucket, some, answered);
                         for (int i = 0; i < batch.size(); i++) {
                             replies[batch.get(i)] = answered.get(i);
                         }
@@ -436,6 +434,34 @@ public final class ObjectService {
             throw Refusals.toS3(e);
         }
         return List.of(replies);
+    }
+
+    /** Repeats singly the deletions whose markers have lacked room in a quota, because a single command fetches its grant. */
+    private List<DeleteReply> withGrants(Bucket bucket, List<DeleteTarget> targets, List<DeleteReply> answered)
+            throws RequestException {
+        List<DeleteReply> replies = new ArrayList<>(answered);
+        DeleteReply noRoom = null;
+        for (int i = 0; i < replies.size(); i++) {
+            if (replies.get(i).refusal() != Refusal.NO_ALLOWANCE) {
+                continue;
+            }
+            try {
+                replies.set(i, noRoom != null ? noRoom : submitDeletion(bucket, targets.get(i)));
+            } catch (RefusedException e) {
+                replies.set(i, new DeleteReply(e.refusal(), null, false, false));
+                if (e.refusal() == Refusal.QUOTA_EXCEEDED || e.refusal() == Refusal.NO_ALLOWANCE) {
+                    noRoom = replies.get(i);
+                }
+            }
+        }
+        return replies;
+    }
+
+    private DeleteReply submitDeletion(Bucket bucket, DeleteTarget target) throws RefusedException, RequestException {
+        return metadata.submit(
+                bucket,
+                target.key(),
+                partition -> new ObjectCommand.DeleteObject(partition, target, bucket.versioning(), bucket.owner()));
     }
 
     /** Whether the cluster records that a legal hold was released, so that a version without that record never had a hold. */

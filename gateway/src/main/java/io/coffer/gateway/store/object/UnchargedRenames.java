@@ -35,7 +35,7 @@ record UnchargedRenames(MetadataService metadata) {
             return work.run(false);
         }
         try {
-            Quantity growth = new Quantity(source.size(), 1);
+            Quantity growth = new Quantity(source.size(), 1, 1);
             metadata.allowances().checkEarly(rename.bucket(), rename.key(), growth, () -> growth);
             return work.run(false);
         } catch (RefusedException e) {

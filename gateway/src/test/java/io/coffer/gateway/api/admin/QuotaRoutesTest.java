@@ -56,6 +56,47 @@ final class QuotaRoutesTest extends TenantsFixture {
         }
     }
 
+    private void finishUpgrade() {
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.EVENT_HOLDS));
+        group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+    }
+
+    @Test
+    void aQuotaOfAnEarlierVersionCountsEntriesButLimitsThemOnlyOnRequest() throws Exception {
+        call("PATCH accounts/lab/quota {'bytes':10240,'unset':'entries'}");
+        finishUpgrade();
+        finishUpgrade();
+
+        assertThat(call("PUT accounts/lab/quota {'bytes':20480}").toString())
+                .contains("\"automaticEntries\":false,\"usedEntries\":1");
+        QuotaHolder lab = new QuotaHolder.OfAccount(idOf("lab"));
+        assertThat(quotas.limits(lab).inForce().entries()).isEqualTo(QuotaLimits.UNLIMITED);
+        assertThat(call("PATCH accounts/lab/quota {'entries':0}").get("entries").asLong())
+                .isEqualTo(1020);
+        assertThat(quotas.find(lab).orElseThrow().quota().free().entries()).isEqualTo(1019);
+    }
+
+    @Test
+    void aNewQuotaHasALimitOnEntriesThatFollowsItsOthers() {
+        finishUpgrade();
+
+        assertThat(call("PUT accounts/lab/quota {'bytes':10240}").get("entries").asLong())
+                .isEqualTo(1010);
+        assertThat(call("PATCH accounts/lab/quota {'objects':200}")
+                        .get("entries")
+                        .asLong())
+                .isEqualTo(1400);
+        assertThat(call("PATCH accounts/lab/quota {'entries':1}").get("state").asString())
+                .isEqualTo("FULL");
+        assertThat(call("PUT accounts/lab/quota {'bytes':100}").get("entries").asLong())
+                .isEqualTo(1);
+        assertThat(call("PATCH accounts/lab/quota {'unset':'entries'}").hasNonNull("entries"))
+                .isFalse();
+        assertThat(send("PATCH accounts/lab/quota {'entries':-1}").status()).isEqualTo(400);
+        call("PATCH accounts/lab/quota {'entries':0,'unset':'bytes'}");
+        assertThat(group.bucket("lab-data").quotas()).isEmpty();
+    }
+
     @Test
     void aPolicyCanDenyAnAdministratorTheQuotasOfBuckets() {
         Key tom = user("office", "tom", "TENANT_ADMIN");
@@ -75,7 +116,8 @@ final class QuotaRoutesTest extends TenantsFixture {
                 begun.id(), metadata.allowances().recall(begun), GroupId.ONLY_BUCKETS, Quantity.ZERO));
         quotaSurvey.run(_ -> true);
 
-        assertThat(quotas.find(lab).orElseThrow().quota().free()).isEqualTo(new Quantity(10, 99));
+        assertThat(quotas.find(lab).orElseThrow().quota().free())
+                .isEqualTo(new Quantity(10, 99, QuotaLimits.UNLIMITED));
     }
 
     @Test

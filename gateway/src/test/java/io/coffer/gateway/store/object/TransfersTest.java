@@ -386,7 +386,7 @@ final class TransfersTest extends SplitFixture {
         bucket = limit(bucket, 12_000, 2);
         rename(renaming(bucket, "a", "y"));
         rename(renaming(bucket, "b", "z"));
-        assertThat(metadata.allowances().uses(bucket).getFirst().used()).isEqualTo(new Quantity(12_000, 2));
+        assertThat(metadata.allowances().uses(bucket).getFirst().used()).isEqualTo(new Quantity(12_000, 2, 2));
         assertThat(outcome(() -> write(bucket, "c", 1, plain))).isEqualTo(RequestError.QUOTA_EXCEEDED);
         assertThat(outcome(() -> join(bucket, "c", plain, "z"))).isEqualTo(RequestError.QUOTA_EXCEEDED);
 

@@ -87,9 +87,25 @@ public final class PartitionRules {
         return ChangeRules.apply(tx, stamp, c);
     }
 
+    /** Raises the version of a bucket group. From version 7 on, its allowances also count the entries that it has already. */
+    public static Reply raiseVersion(Transaction tx, int version) {
+        boolean counted = ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS);
+        Reply reply = ClusterVersionRules.raise(tx, version);
+        if (!counted && version >= KnownVersions.EVENT_HOLDS) {
+            for (StoredPartition stored : tx.all(BucketRows.PARTITIONS, new byte[0])) {
+                if (!stored.gone() && !stored.settings().quotas().isEmpty()) {
+                    long entries =
+                            Usage.of(tx, stored.partition().id()).charge(tx).entries();
+                    AllowanceRules.count(tx, stored.settings().quotas(), Quantity.ZERO.withEntries(entries));
+                }
+            }
+        }
+        return reply;
+    }
+
     private static void takeSettings(Transaction tx, byte[] row, StoredPartition stored, PartitionSettings settings) {
         if (settings.revision() > stored.settings().revision()) {
-            Quantity used = Usage.of(tx, stored.partition().id()).quantity();
+            Quantity used = Usage.of(tx, stored.partition().id()).charge(tx);
             AllowanceRules.count(tx, stored.settings().quotas(), Quantity.ZERO.minus(used));
             AllowanceRules.count(tx, settings.quotas(), used);
             tx.put(BucketRows.PARTITIONS, row, stored.withSettings(settings));

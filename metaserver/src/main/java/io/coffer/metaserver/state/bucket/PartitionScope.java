@@ -125,7 +125,7 @@ public final class PartitionScope {
         tx.put(BucketRows.COUNTERS, Keys.partition(partition.partition().id()), after);
         List<Long> quotas = partition.settings().quotas();
         if (!quotas.isEmpty()) {
-            AllowanceRules.count(tx, quotas, after.quantity().minus(before.quantity()));
+            AllowanceRules.count(tx, quotas, after.charge(tx).minus(before.charge(tx)));
         }
     }
 }

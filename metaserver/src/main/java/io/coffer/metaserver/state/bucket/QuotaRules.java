@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.bucket;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
@@ -22,6 +23,7 @@ import io.coffer.metaserver.state.account.AccountRows;
 import io.coffer.metaserver.state.account.AccountRules;
 import io.coffer.metaserver.state.account.StoredAccount;
 import io.coffer.metaserver.state.account.TenantRules;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.quota.Ledgers;
 import io.coffer.metaserver.state.quota.QuotaRows;
 import io.coffer.metaserver.store.Keys;
@@ -56,6 +58,7 @@ public final class QuotaRules {
         QuotaLimits limits = c.limits();
         if (limits.stored().bytes() < 0
                 || limits.stored().objects() < 0
+                || limits.stored().entries() < QuotaLimits.AUTOMATIC
                 || limits.buckets() < 0
                 || limits.softPercent() < 0
                 || limits.softPercent() > MAX_PERCENT) {
@@ -74,8 +77,14 @@ public final class QuotaRules {
         if (expected != null && !(expected.isUnlimited() ? old.isUnlimited() : expected.equals(old))) {
             throw new RefusedException(Refusal.STALE_EPOCH, "the quota was changed meanwhile");
         }
+        if (limits.stored().entries() == QuotaLimits.UNSTATED
+                && !limits.isUnlimited()
+                && ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS)) {
+            limits = limits.withEntries(
+                    old.isUnlimited() ? QuotaLimits.AUTOMATIC : old.stored().entries());
+        }
         boolean keepsBuckets = !old.isUnlimited() && !limits.isUnlimited();
-        long epoch = before.epoch() + (keepsBuckets && limits.stored().covers(old.stored()) ? 0 : 1);
+        long epoch = before.epoch() + (keepsBuckets && limits.inForce().covers(old.inForce()) ? 0 : 1);
         return put(
                 tx,
                 withGroups(

@@ -1,7 +1,9 @@
 package io.coffer.metaserver.state.bucket;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.proto.metadata.RowMessages;
@@ -15,10 +17,21 @@ import java.util.Objects;
  * @param uploads in progress
  * @param versionBytes of all versions
  * @param uploadBytes of the parts of uploads in progress
+ * @param surplusParts of those uploads: the parts beyond the number that their bytes would fill at the least size of a part
  */
 public record Usage(
-        long objects, long versions, long deleteMarkers, long uploads, long versionBytes, long uploadBytes) {
+        long objects,
+        long versions,
+        long deleteMarkers,
+        long uploads,
+        long versionBytes,
+        long uploadBytes,
+        long surplusParts) {
     public static final Usage NONE = new Usage(0, 0, 0, 0, 0, 0);
+
+    public Usage(long objects, long versions, long deleteMarkers, long uploads, long versionBytes, long uploadBytes) {
+        this(objects, versions, deleteMarkers, uploads, versionBytes, uploadBytes, 0);
+    }
 
     public Usage {
         if (objects < 0
@@ -26,9 +39,10 @@ public record Usage(
                 || deleteMarkers < 0
                 || uploads < 0
                 || versionBytes < 0
-                || uploadBytes < 0) {
+                || uploadBytes < 0
+                || surplusParts < 0) {
             throw new IllegalArgumentException("counters below zero: " + objects + ", " + versions + ", "
-                    + deleteMarkers + ", " + uploads + ", " + versionBytes + ", " + uploadBytes);
+                    + deleteMarkers + ", " + uploads + ", " + versionBytes + ", " + uploadBytes + ", " + surplusParts);
         }
     }
 
@@ -40,24 +54,43 @@ public record Usage(
     /** A version more or less: {@code count} is 1 or -1. */
     public Usage plusVersion(boolean deleteMarker, long size, int count) {
         return deleteMarker
-                ? new Usage(objects, versions, deleteMarkers + count, uploads, versionBytes, uploadBytes)
+                ? new Usage(objects, versions, deleteMarkers + count, uploads, versionBytes, uploadBytes, surplusParts)
                 : new Usage(
-                        objects, versions + count, deleteMarkers, uploads, versionBytes + count * size, uploadBytes);
+                        objects,
+                        versions + count,
+                        deleteMarkers,
+                        uploads,
+                        versionBytes + count * size,
+                        uploadBytes,
+                        surplusParts);
     }
 
     /** A current object and its version, more or less at once: {@code count} is 1 or -1. */
     public Usage plusObject(long size, int count) {
         return new Usage(
-                objects + count, versions + count, deleteMarkers, uploads, versionBytes + count * size, uploadBytes);
+                objects + count,
+                versions + count,
+                deleteMarkers,
+                uploads,
+                versionBytes + count * size,
+                uploadBytes,
+                surplusParts);
     }
 
     /** A version became current, or ceased to be. */
     public Usage plusCurrent(int count) {
-        return new Usage(objects + count, versions, deleteMarkers, uploads, versionBytes, uploadBytes);
+        return new Usage(objects + count, versions, deleteMarkers, uploads, versionBytes, uploadBytes, surplusParts);
     }
 
-    public Usage plusUploads(long count, long bytes) {
-        return new Usage(objects, versions, deleteMarkers, uploads + count, versionBytes, uploadBytes + bytes);
+    public Usage plusUploads(long count, long bytes, long surplus) {
+        return new Usage(
+                objects,
+                versions,
+                deleteMarkers,
+                uploads + count,
+                versionBytes,
+                uploadBytes + bytes,
+                surplusParts + surplus);
     }
 
     /** Its versions, delete markers and uploads. */
@@ -73,16 +106,30 @@ public record Usage(
                 deleteMarkers + count * other.deleteMarkers,
                 uploads + count * other.uploads,
                 versionBytes + count * other.versionBytes,
-                uploadBytes + count * other.uploadBytes);
+                uploadBytes + count * other.uploadBytes,
+                surplusParts + count * other.surplusParts);
     }
 
     public Usage withoutUploads() {
         return new Usage(objects, versions, deleteMarkers, 0, versionBytes, 0);
     }
 
-    /** The use that quotas count. An upload counts as an object from its start, so that no quota refuses its completion. */
+    /** Its bytes and objects. An upload counts as an object from its start, so that no quota refuses its completion. */
     public Quantity quantity() {
         return new Quantity(versionBytes + uploadBytes, versions + uploads);
+    }
+
+    /** The use that quotas count in a group. */
+    public Quantity charge(Reader group) {
+        return ClusterVersionRules.hasReached(group, KnownVersions.EVENT_HOLDS)
+                ? quantity().withEntries(rows() + surplusParts)
+                : quantity();
+    }
+
+    /** The room that a command needs from quotas. A delete marker that hides an object needs none. */
+    public Quantity growthSince(Usage before, Reader group) {
+        long hiding = Math.max(0, Math.min(deleteMarkers - before.deleteMarkers, before.objects - objects));
+        return charge(group).above(before.charge(group).plus(Quantity.ZERO.withEntries(hiding)));
     }
 
     /** The counters of a partition. */
@@ -98,6 +145,7 @@ public record Usage(
                 .setUploads(uploads)
                 .setVersionBytes(versionBytes)
                 .setUploadBytes(uploadBytes)
+                .setSurplusParts(surplusParts)
                 .build();
     }
 
@@ -108,6 +156,7 @@ public record Usage(
                 row.getDeleteMarkers(),
                 row.getUploads(),
                 row.getVersionBytes(),
-                row.getUploadBytes());
+                row.getUploadBytes(),
+                row.getSurplusParts());
     }
 }

@@ -13,9 +13,12 @@ import io.coffer.common.metadata.object.DeletesReply;
 import io.coffer.common.metadata.object.ObjectCommand.DeleteObject;
 import io.coffer.common.metadata.object.ObjectCommand.DeleteObjects;
 import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.PartitionScope;
+import io.coffer.metaserver.state.bucket.Usage;
+import io.coffer.metaserver.state.quota.AllowanceRules;
 import io.coffer.metaserver.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +69,14 @@ final class DeleteRules {
             return deleteVersion(versions, target, selector);
         }
         Conditions.check(target, versions.current());
-        return deleteCurrent(scope, versions, versioning, owner, target.bypassGovernance());
+        Usage before = scope.usage();
+        DeleteReply reply = deleteCurrent(scope, versions, versioning, owner, target.bypassGovernance());
+        // Only the marker of a key without a current object is growth.
+        Quantity growth = scope.usage().growthSince(before, scope.tx());
+        if (!growth.equals(Quantity.ZERO)) {
+            AllowanceRules.spend(scope.tx(), scope.partition().settings().quotas(), growth);
+        }
+        return reply;
     }
 
     /** Removes the current object of an unversioned bucket, or hides it behind a delete marker. */

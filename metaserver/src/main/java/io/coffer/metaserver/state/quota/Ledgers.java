@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Stores quotas in the system group, and grants parts of them. Invariant: no grant takes the committed total of a ledger above its limits. */
 public final class Ledgers {
     /** The most that a grant adds to the amount that was asked for. */
-    private static final Quantity MAX_SPARE = new Quantity(64L << 30, 100_000);
+    private static final Quantity MAX_SPARE = new Quantity(64L << 30, 100_000, 100_000);
 
     private Ledgers() {}
 
@@ -87,7 +87,8 @@ public final class Ledgers {
         int groups = quota.ledger().size();
         Quantity grant = new Quantity(
                 withSpare(need.bytes(), free.bytes(), groups, MAX_SPARE.bytes()),
-                withSpare(need.objects(), free.objects(), groups, MAX_SPARE.objects()));
+                withSpare(need.objects(), free.objects(), groups, MAX_SPARE.objects()),
+                withSpare(need.entries(), free.entries(), groups, MAX_SPARE.entries()));
         return quota.with(new LedgerEntry(entry.group(), entry.granted().plus(grant), entry.recalled(), entry.epoch()));
     }
 

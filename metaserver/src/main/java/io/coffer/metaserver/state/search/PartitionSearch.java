@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Each condition is a range of rows that names at least the keys that meet it. The ranges are read side by side, and the first that ends supplies all
  * candidates, so the cost follows the most selective condition. If none ends soon, rows are read in the order of the search, until the page is full or
  * its work is used up. Every candidate is checked against its current object, so a stale row never makes a wrong result.
+ *
+ * <p>Objects with too many tags and metadata have one term for them all, and are found in a second pass.
  */
 final class PartitionSearch {
     /** The keys of this many waiting changes are candidates too, so that a search finds what was written just before it. */
@@ -88,8 +90,23 @@ final class PartitionSearch {
     SearchPage page() throws RefusedException {
         SearchFeed feed = SearchFeed.of(rows, bucket);
         boolean indexed = SearchRules.state(feed).complete();
+        List<Range> pairs = pairs();
+        find(indexed ? conditions(pairs) : List.of(), indexed);
+        if (indexed && !pairs.isEmpty()) {
+            find(conditions(List.of(withTerm(SearchRows.manyPairs()))), true);
+        }
+        if (feed != null && indexed) {
+            for (long number = feed.last();
+                    number > Math.max(feed.position(), feed.last() - NEWEST_CHANGES);
+                    number--) {
+                Optional.ofNullable(feed.keyOf(number)).ifPresent(this::examine);
+            }
+        }
+        return page.build(indexed, examined);
+    }
+
+    private void find(List<Range> conditions, boolean indexed) throws RefusedException {
         Range objects = byKey(ObjectRows.OBJECT_SUMMARIES, Keys.bucket(bucket));
-        List<Range> conditions = indexed ? conditions() : List.of();
         List<String> few = isByKey() && conditions.isEmpty()
                 ? null
                 : keysOfShortest(
@@ -105,24 +122,22 @@ final class PartitionSearch {
         } else {
             throw new RefusedException(Refusal.INVALID_BUCKET_STATE);
         }
-        if (feed != null && indexed) {
-            for (long number = feed.last();
-                    number > Math.max(feed.position(), feed.last() - NEWEST_CHANGES);
-                    number--) {
-                Optional.ofNullable(feed.keyOf(number)).ifPresent(this::examine);
-            }
-        }
-        return page.build(indexed, examined);
     }
 
     private boolean isByKey() {
         return search.order() == Search.Order.KEY;
     }
 
-    private List<Range> conditions() {
+    private List<Range> pairs() {
         List<Range> ranges = new ArrayList<>();
         search.tags().forEach(tag -> ranges.add(pairs(SearchRows.TAG, tag)));
         search.userMetadata().forEach(entry -> ranges.add(pairs(SearchRows.USER_METADATA, entry)));
+        return ranges;
+    }
+
+    /** Adds the conditions on the name, the size and the time. */
+    private List<Range> conditions(List<Range> pairs) {
+        List<Range> ranges = new ArrayList<>(pairs);
         String name = search.name();
         int wildcard = name.indexOf(Search.ANY);
         if (wildcard < 0) {

@@ -37,6 +37,7 @@ final class SearchRows {
 
     private static final byte NAME = 3;
     private static final byte EXTENSION = 4;
+    private static final byte MANY_PAIRS = 7;
     private static final byte TERMS_PART = 0x30;
     private static final byte ENTRIES_PART = 0x31;
     private static final int HEAD_BYTES = 1 + Long.BYTES;
@@ -45,6 +46,12 @@ final class SearchRows {
     private static final int TERM_BYTES = 1 + Long.BYTES;
 
     private static final int MAX_NAME_BYTES = 48;
+
+    /** The bytes that the entries for the tags and metadata of one object may take. Each of them repeats the key. */
+    private static final int MAX_PAIR_BYTES = 8 << 10;
+
+    /** The bytes that an entry is charged beside its key. */
+    private static final int ENTRY_OVERHEAD = 32;
 
     private SearchRows() {}
 
@@ -87,8 +94,12 @@ final class SearchRows {
                 .array();
     }
 
-    /** All terms of an object, ascending. */
-    static Set<ByteString> termsOf(String key, StoredVersion object) {
+    /**
+     * All terms of an object, ascending.
+     *
+     * @param bounded whether {@link #manyPairs} replaces the terms of tags and metadata that would take too much space
+     */
+    static Set<ByteString> termsOf(String key, StoredVersion object, boolean bounded) {
         List<byte[]> terms = new ArrayList<>();
         String name = Search.nameOf(key);
         terms.add(ranked(SIZE, SearchPosition.rankOf(object.size())));
@@ -97,13 +108,21 @@ final class SearchRows {
         if (name.contains(".")) {
             terms.add(extension(name));
         }
-        object.attributes().tags().forEach((tag, value) -> terms.add(pair(TAG, tag, value)));
+        List<byte[]> pairs = new ArrayList<>();
+        object.attributes().tags().forEach((tag, value) -> pairs.add(pair(TAG, tag, value)));
         if (!Search.hidesMetadata(object.attributes())) {
-            object.attributes().userMetadata().forEach((entry, value) -> terms.add(pair(USER_METADATA, entry, value)));
+            object.attributes().userMetadata().forEach((entry, value) -> pairs.add(pair(USER_METADATA, entry, value)));
         }
+        boolean tooMany = bounded && pairs.size() * (Keys.utf8(key).length + ENTRY_OVERHEAD) > MAX_PAIR_BYTES;
+        terms.addAll(tooMany ? List.of(manyPairs()) : pairs);
         Set<ByteString> sorted = new TreeSet<>(ByteString.unsignedLexicographicalComparator());
         terms.forEach(term -> sorted.add(ByteString.copyFrom(term)));
         return sorted;
+    }
+
+    /** The term of the objects that are candidates for every condition on tags or metadata. */
+    static byte[] manyPairs() {
+        return ranked(MANY_PAIRS, 0);
     }
 
     static byte[] ranked(byte kind, long rank) {

@@ -1,6 +1,7 @@
 package io.coffer.metaserver.state.search;
 
 import com.google.protobuf.ByteString;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.KeyOrder;
@@ -9,6 +10,7 @@ import io.coffer.common.metadata.search.SearchIndexState;
 import io.coffer.common.metadata.search.UpdateSearchIndex;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.change.SearchFeed;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.object.ObjectRows;
 import io.coffer.metaserver.state.object.StoredVersion;
 import io.coffer.metaserver.store.Keys;
@@ -181,7 +183,9 @@ public final class SearchRules {
         byte[] row = SearchRows.terms(bucket, key);
         SearchMessages.SearchTermsRow stored = tx.get(SearchRows.TERMS, row);
         Set<ByteString> before = stored == null ? Set.of() : new LinkedHashSet<>(stored.getTermsList());
-        Set<ByteString> after = object == null ? Set.of() : SearchRows.termsOf(key, object);
+        Set<ByteString> after = object == null
+                ? Set.of()
+                : SearchRows.termsOf(key, object, ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS));
         for (ByteString term : before) {
             if (!after.contains(term)) {
                 tx.delete(SearchRows.ENTRIES, SearchRows.entry(bucket, term.toByteArray(), key));

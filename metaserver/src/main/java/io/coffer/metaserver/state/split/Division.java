@@ -69,7 +69,7 @@ final class Division {
         tx.put(BucketRows.PARTITIONS, row, stored.asGone());
         tx.delete(BucketRows.COUNTERS, row);
         if (!isChild) {
-            AllowanceRules.count(tx, stored.settings().quotas(), Quantity.ZERO.minus(usage.quantity()));
+            AllowanceRules.count(tx, stored.settings().quotas(), Quantity.ZERO.minus(usage.charge(tx)));
         }
         boolean whole = successors.size() == 1;
         for (Partition successor : successors) {
@@ -94,7 +94,7 @@ final class Division {
         tx.put(BucketRows.PARTITIONS, row, kept);
         tx.put(BucketRows.COUNTERS, row, usage);
         rowsKept += usage.rows();
-        AllowanceRules.count(tx, kept.settings().quotas(), usage.quantity());
+        AllowanceRules.count(tx, kept.settings().quotas(), usage.charge(tx));
         if (kept.logged()) {
             BucketLog.narrow(tx, stamp, kept.bucket(), kept.partition());
             if (isChild) {

@@ -55,7 +55,9 @@ final class KeyCounts implements AutoCloseable {
         }
         for (; key.equals(keyAt(uploads, true)); uploads.next(), passed++) {
             StoredUpload upload = uploads.value();
-            usage = upload.sequence() < uploadsAfter ? usage : usage.plusUploads(1, upload.bytes());
+            usage = upload.sequence() < uploadsAfter
+                    ? usage
+                    : usage.plusUploads(1, upload.bytes(), upload.surplusParts());
         }
         return usage;
     }

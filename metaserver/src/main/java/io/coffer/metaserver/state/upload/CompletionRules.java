@@ -121,7 +121,7 @@ final class CompletionRules {
             PartitionScope scope, String key, UploadId id, StoredUpload upload, StoredAssembly assembly) {
         scope.tx().put(ContentRows.ASSEMBLIES, ContentRows.assembly(id), assembly);
         scope.tx().delete(UploadRows.UPLOADS, UploadRules.row(scope, key, id));
-        scope.count(key, usage -> usage.plusUploads(-1, -upload.bytes()));
+        scope.count(key, usage -> usage.plusUploads(-1, -upload.bytes(), -upload.surplusParts()));
         return new Content.Assembly(id);
     }
 

@@ -8,6 +8,7 @@ import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.upload.Upload;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.content.PackedFields;
 import io.coffer.proto.metadata.RowMessages;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param parts how many it has
  * @param bytes of them
  * @param replacesObject whether its key had an object when it was created; always false before {@link #replacesObjectSince}
+ * @param surplusParts its share of the partition's counter. It is 0 while all parts but one have the least size of a part
  */
 public record StoredUpload(
         long sequence,
@@ -31,9 +33,25 @@ public record StoredUpload(
         StoredChecksum.@Nullable Type checksumType,
         int parts,
         long bytes,
-        boolean replacesObject) {
+        boolean replacesObject,
+        int surplusParts) {
 
-    public StoredUpload withParts(int newParts, long newBytes) {
+    public StoredUpload(
+            long sequence,
+            AccountId owner,
+            AccountId initiator,
+            ObjectAttributes attributes,
+            @Nullable ChecksumAlgorithm checksumAlgorithm,
+            StoredChecksum.@Nullable Type checksumType,
+            int parts,
+            long bytes,
+            boolean replacesObject) {
+        this(sequence, owner, initiator, attributes, checksumAlgorithm, checksumType, parts, bytes, replacesObject, 0);
+    }
+
+    /** @param countsSurplus whether the group has reached the version that counts surplus parts */
+    StoredUpload withParts(int newParts, long newBytes, boolean countsSurplus) {
+        long surplus = countsSurplus ? newParts - 1 - newBytes / StateLimits.MIN_PART_BYTES : 0;
         return new StoredUpload(
                 sequence,
                 owner,
@@ -43,7 +61,8 @@ public record StoredUpload(
                 checksumType,
                 newParts,
                 newBytes,
-                replacesObject);
+                replacesObject,
+                (int) Math.max(0, surplus));
     }
 
     /** As reads see it. Its initiation is its id's birth, by which uploads of a key are listed. */
@@ -59,7 +78,8 @@ public record StoredUpload(
                 .setChecksumType(StoredChecksum.Type.toMessage(checksumType))
                 .setParts(parts)
                 .setBytes(bytes)
-                .setReplacesObject(replacesObject);
+                .setReplacesObject(replacesObject)
+                .setSurplusParts(surplusParts);
         if (!attributes.equals(ObjectAttributes.EMPTY)) {
             row.setAttributes(attributes.toMessage().toByteString());
         }
@@ -79,7 +99,8 @@ public record StoredUpload(
                 StoredChecksum.Type.fromMessage(row.getChecksumType()),
                 row.getParts(),
                 row.getBytes(),
-                row.getReplacesObject());
+                row.getReplacesObject(),
+                row.getSurplusParts());
     }
 
     /** The cluster version from which an upload remembers whether its key had an object when it began. */

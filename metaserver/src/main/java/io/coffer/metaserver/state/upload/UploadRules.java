@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.upload;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -74,7 +75,7 @@ public final class UploadRules {
                 0,
                 replacesObject);
         tx.put(UploadRows.UPLOADS, row, upload);
-        scope.count(c.key(), usage -> usage.plusUploads(1, 0));
+        scope.count(c.key(), usage -> usage.plusUploads(1, 0, 0));
         return Reply.DONE;
     }
 
@@ -109,11 +110,12 @@ public final class UploadRules {
             bytes -= replaced.size();
         }
         long added = bytes;
-        scope.count(c.key(), usage -> usage.plusUploads(0, added));
-        tx.put(
-                UploadRows.UPLOADS,
-                row(scope, c.key(), c.upload()),
-                upload.withParts(upload.parts() + (replaced == null ? 1 : 0), upload.bytes() + added));
+        StoredUpload grown = upload.withParts(
+                upload.parts() + (replaced == null ? 1 : 0),
+                upload.bytes() + added,
+                ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS));
+        scope.count(c.key(), usage -> usage.plusUploads(0, added, grown.surplusParts() - upload.surplusParts()));
+        tx.put(UploadRows.UPLOADS, row(scope, c.key(), c.upload()), grown);
         return new PartReply(part.modifiedMillis());
     }
 
@@ -141,7 +143,7 @@ public final class UploadRules {
         PartitionScope scope = PartitionScope.enter(tx, stamp, c.partition(), c.key());
         StoredUpload upload = require(scope, c.key(), c.upload());
         tx.delete(UploadRows.UPLOADS, row(scope, c.key(), c.upload()));
-        scope.count(c.key(), usage -> usage.plusUploads(-1, -upload.bytes()));
+        scope.count(c.key(), usage -> usage.plusUploads(-1, -upload.bytes(), -upload.surplusParts()));
         discardParts(tx, stamp, c.upload(), upload);
         return Reply.DONE;
     }

@@ -11,6 +11,9 @@ import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.Quota;
 import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.common.metadata.quota.QuotaLimits;
+import io.coffer.common.metadata.quota.Shortfall;
+import io.coffer.metaserver.state.bucket.BucketRows;
+import io.coffer.metaserver.state.bucket.Usage;
 import io.coffer.metaserver.store.Table;
 import java.util.HexFormat;
 import java.util.List;
@@ -53,6 +56,26 @@ final class QuotasFormatTest {
                 quota,
                 "0801" + "12030a0174" + "1a0174" + "220c0a0408091008100718062002" + "2802" + "3001"
                         + "3a1e0803120408071008" + "1a12" + ALLOWANCE_BYTES + "2002");
+    }
+
+    @Test
+    void entriesKeepTheirBytes() {
+        assertKeeps(
+                QuotaRows.ALLOWANCES,
+                new Allowance(new Quantity(1, 2, 3), Quantity.ZERO, Quantity.ZERO),
+                "0a06080110021803" + "1200" + "1a00");
+        assertKeeps(BucketRows.COUNTERS, Usage.NONE.plusUploads(1, 2, 3), "200130023803");
+        assertThat(HEX.formatHex(
+                        new Quantity(0, 0, QuotaLimits.AUTOMATIC).toMessage().toByteArray()))
+                .isEqualTo("18ffffffffffffffffff01");
+    }
+
+    @Test
+    void aShortfallWithoutEntriesKeepsItsText() {
+        assertThat(new Shortfall(1, new Quantity(2, 3), new Quantity(4, 5))
+                        .toRefusal()
+                        .detail())
+                .isEqualTo("1 2 3 4 5");
     }
 
     private static <V> void assertKeeps(Table<V> table, V value, String bytes) {

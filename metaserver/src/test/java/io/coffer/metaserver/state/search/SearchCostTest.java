@@ -2,6 +2,7 @@ package io.coffer.metaserver.state.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -9,6 +10,8 @@ import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.change.ChangeCommand;
 import io.coffer.common.metadata.change.Subscription;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.search.Search;
@@ -20,8 +23,11 @@ import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import io.coffer.metaserver.store.Keys;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,10 +104,72 @@ final class SearchCostTest {
         }
     }
 
+    @Test
+    void anObjectWithManyPairsHasFewEntriesAndIsStillFound() {
+        for (int version = KnownVersions.FIRST + 1; version <= KnownVersions.EVENT_HOLDS; version++) {
+            metadata.tell(new ClusterCommand.RaiseClusterVersion(version));
+            metadata.tell(GROUP, new RaiseGroupVersion(version));
+        }
+        Map<String, String> pairs = new HashMap<>(Map.of("all", "yes"));
+        IntStream.range(0, 100).forEach(i -> pairs.put("p" + i, "v"));
+        int before = entries();
+        for (int i = 0; i < 2 * CANDIDATES; i++) {
+            metadata.given()
+                    .object(
+                            bucket,
+                            "f" + i + "k".repeat(900),
+                            new Payload.Inline(ByteBuffer.allocate(i)),
+                            new ObjectAttributes(Map.of(), pairs));
+        }
+        assertThat(metadata.tell(GROUP, new UpdateSearchIndex(bucket.id(), 4000))
+                        .waiting())
+                .isZero();
+
+        assertThat(entries() - before).isEqualTo(4 * 2 * CANDIDATES);
+        for (Search.Order order : Search.Order.values()) {
+            assertThat(keys(order, "all", "yes")).doesNotHaveDuplicates().hasSize(200 + 2 * CANDIDATES);
+            assertThat(keys(order, "p7", Search.ANY)).doesNotHaveDuplicates().hasSize(2 * CANDIDATES);
+            assertThat(keys(order, "number", "n199")).containsExactly("f199/Name199.e199");
+        }
+    }
+
+    private int entries() {
+        return metadata.read(
+                GROUP,
+                store -> store.begin()
+                        .keys(SearchRows.ENTRIES, SearchRows.entry(bucket.id(), new byte[0], ""))
+                        .size());
+    }
+
+    /** The results of all pages of a search by user metadata. */
+    private List<String> keys(Search.Order order, String name, String pattern) {
+        Search search = new Search(
+                "",
+                "*",
+                NONE,
+                List.of(new Search.Condition(name, pattern)),
+                0,
+                Long.MAX_VALUE,
+                0,
+                Long.MAX_VALUE,
+                order);
+        List<String> keys = new ArrayList<>();
+        for (SearchPosition from = SearchPosition.START; from != null; ) {
+            SearchPage page = page(search, from);
+            page.objects().forEach(object -> keys.add(object.key()));
+            from = page.next();
+        }
+        return keys;
+    }
+
     private SearchPage page(Search search) {
+        return page(search, SearchPosition.START);
+    }
+
+    private SearchPage page(Search search, SearchPosition from) {
         Partition partition = bucket.partitions().getFirst();
         SearchQuery.FindObjects query = new SearchQuery.FindObjects(
-                new PartitionRef(bucket.id(), partition.id(), partition.epoch()), search, SearchPosition.START, 100);
+                new PartitionRef(bucket.id(), partition.id(), partition.epoch()), search, from, 100);
         return metadata.read(GROUP, store -> {
             try {
                 return (SearchPage) new SearchQueries(CANDIDATES, 1000).answer(store.begin(), query);

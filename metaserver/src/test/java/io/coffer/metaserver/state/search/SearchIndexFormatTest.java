@@ -65,6 +65,11 @@ final class SearchIndexFormatTest {
                 """);
     }
 
+    @Test
+    void theTermForManyPairsKeepsItsBytes() {
+        assertThat(HexFormat.of().formatHex(SearchRows.manyPairs())).isEqualTo("070000000000000000");
+    }
+
     private String rows(int part) {
         Table<ByteBuffer> raw = new Table<>(Family.RECLAIM, ScalarRows.BYTES);
         return metadata.read(

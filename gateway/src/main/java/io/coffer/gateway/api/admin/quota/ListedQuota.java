@@ -22,6 +22,16 @@ record ListedQuota(
         @Meaning("All versions except delete markers, and the uploads in progress.")
         long usedObjects,
 
+        @Meaning("The limit on metadata entries; null for none.") @Nullable
+        Long entries,
+
+        @Meaning("Whether that limit follows from the limits on objects and bytes.")
+        boolean automaticEntries,
+
+        @Meaning(
+                "All versions, delete markers, uploads in progress and their surplus parts; 0 before cluster version 7.")
+        long usedEntries,
+
         @Meaning("The limit on buckets; null for none.") @Nullable
         Long buckets,
 
@@ -46,6 +56,9 @@ record ListedQuota(
                 use.used().bytes(),
                 limit(limits.stored().objects()),
                 use.used().objects(),
+                limit(limits.inForce().entries()),
+                limits.stored().entries() == QuotaLimits.AUTOMATIC,
+                use.used().entries(),
                 limit(limits.buckets()),
                 limits.buckets() == QuotaLimits.UNLIMITED ? null : use.buckets(),
                 limits.softPercent(),

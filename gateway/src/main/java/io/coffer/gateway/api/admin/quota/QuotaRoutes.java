@@ -32,6 +32,9 @@ public final class QuotaRoutes {
     private static final Field BYTES =
             Field.amount("bytes", "The limit on the bytes of all versions and uploaded parts.");
     private static final Field OBJECTS = Field.amount("objects", "The limit on versions and uploads in progress.");
+    private static final Field ENTRIES = Field.amount(
+            "entries",
+            "The limit on metadata entries, or 0 for the automatic one, which a new quota has by default. Without this field, a quota keeps that limit.");
     private static final Field BUCKETS = Field.amount("buckets", "The limit on buckets.");
     private static final Field SOFT =
             Field.count("softPercent", "The share of any limit, 1 to 100, from which the quota warns.");
@@ -67,6 +70,7 @@ public final class QuotaRoutes {
                                         .name()),
                                 BYTES,
                                 OBJECTS,
+                                ENTRIES,
                                 BUCKETS,
                                 SOFT),
                         routes.level(
@@ -76,6 +80,7 @@ public final class QuotaRoutes {
                                 request -> new QuotaHolder.OfAccount(account(request, reach)),
                                 BYTES,
                                 OBJECTS,
+                                ENTRIES,
                                 BUCKETS,
                                 SOFT),
                         routes.level(
@@ -86,6 +91,7 @@ public final class QuotaRoutes {
                                         buckets.allowed(request).id()),
                                 BYTES,
                                 OBJECTS,
+                                ENTRIES,
                                 SOFT))
                 .flatMap(List::stream)
                 .toList();
@@ -146,11 +152,16 @@ public final class QuotaRoutes {
         LimitPatch patch = new LimitPatch(request);
         boolean setsSoftLevel = request.count(SOFT.name()) > 0;
         long none = QuotaLimits.UNLIMITED;
+        long noEntries = quotas.limitsEntries() ? none : QuotaLimits.UNSTATED;
         quotas.change(holder, old -> {
+            long entries = request.has(ENTRIES.name())
+                    ? entries(request)
+                    : patch.value(ENTRIES, noEntries).orElse(old.stored().entries());
             QuotaLimits limits = new QuotaLimits(
                     new Quantity(
                             patch.value(BYTES, none).orElse(old.stored().bytes()),
-                            patch.value(OBJECTS, none).orElse(old.stored().objects())),
+                            patch.value(OBJECTS, none).orElse(old.stored().objects()),
+                            entries),
                     patch.value(BUCKETS, none).orElse(old.buckets()),
                     (int) patch.value(SOFT, 0).orElse(old.softPercent()),
                     authority(request));
@@ -165,7 +176,7 @@ public final class QuotaRoutes {
     private static QuotaLimits limits(AdminRequest request) throws AdminException {
         long none = QuotaLimits.UNLIMITED;
         QuotaLimits limits = new QuotaLimits(
-                new Quantity(request.amount("bytes", none), request.amount("objects", none)),
+                new Quantity(request.amount("bytes", none), request.amount("objects", none), entries(request)),
                 request.route().body().contains(BUCKETS) ? request.amount("buckets", none) : none,
                 request.count("softPercent"),
                 authority(request));
@@ -173,6 +184,11 @@ public final class QuotaRoutes {
             throw AdminException.invalid("a quota needs at least one limit; delete it to have none");
         }
         return limits;
+    }
+
+    private static long entries(AdminRequest request) throws AdminException {
+        long entries = request.amount(ENTRIES.name(), QuotaLimits.UNSTATED);
+        return entries == 0 && request.has(ENTRIES.name()) ? QuotaLimits.AUTOMATIC : entries;
     }
 
     static QuotaLimits.Authority authority(AdminRequest request) {
