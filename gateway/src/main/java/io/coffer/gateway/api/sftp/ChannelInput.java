@@ -84,6 +84,9 @@ final class ChannelInput extends InputStream {
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
+        if (length == 0) {
+            return 0;
+        }
         int count;
         int granted = 0;
         synchronized (this) {

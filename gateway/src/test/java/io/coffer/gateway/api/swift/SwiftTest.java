@@ -28,6 +28,16 @@ import tools.jackson.databind.JsonNode;
 /** Accounts, containers and objects, and their counterparts in S3. */
 class SwiftTest extends SwiftFixture {
     @Test
+    void aManifestThatIsNoFlatListIsRefusedBeforeItsSegmentsAreChecked() {
+        team.put("/box", "");
+        String start = "[{\"path\":\"/box/missing\"},{\"path\":\"/box/a\",\"etag\":[";
+        String target = "/box/m?multipart-manifest=put";
+
+        assertThat(team.expect(400, "PUT", target, start + "{}]}]").text()).contains("A segment has a path");
+        team.expect(413, "PUT", target, start + "{},".repeat(10_000) + "{}]}]");
+    }
+
+    @Test
     void bothProtocolsShowTheSameObjects() throws Exception {
         team.put("/photos", "");
         team.expect(202, "PUT", "/photos", "");
