@@ -5,6 +5,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.meter.Charge;
 import io.coffer.gateway.access.meter.MeteredExchange;
 import io.coffer.gateway.access.meter.RequestClass;
+import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.share.DocumentMemory;
 import io.coffer.gateway.access.share.Lease;
 import io.coffer.gateway.access.share.Party;
@@ -31,6 +32,9 @@ final class Admission {
 
     /** Downloads are bounded by the connections and by the buffers, of which each gets less when there are many. */
     private static final int DOWNLOADS_PER_REQUEST = 2;
+
+    /** About what the answer to a long DeleteObjects takes besides the keys, which count with the request's document. */
+    private static final int DELETIONS_BYTES = 192 << 10;
 
     private final Semaphore work;
 
@@ -65,6 +69,16 @@ final class Admission {
     /** For a request that has just come, and has no place yet. */
     Place arrive(MeteredExchange exchange) {
         return new Place(exchange);
+    }
+
+    /** File systems ask with a listing of very few keys whether a folder exists. It takes too little memory to wait for a turn. */
+    private static boolean isProbe(Request request) {
+        String limit = request.query().first("max-keys");
+        return limit != null
+                && limit.length() == 1
+                && request.target().bucketName() != null
+                && !request.query().contains("uploads")
+                && !request.query().contains("uploadId");
     }
 
     /** One request's place. Used by its thread. */
@@ -178,13 +192,21 @@ final class Admission {
             share = next;
         }
 
-        /** Waits for a turn to make a listing. */
-        Turns.Turn list() throws RequestException {
-            return shares.listings().enter(shares.owners().partyOf(sender, bucket));
+        /** Waits for a turn to make a listing. Returns null if it needs none. */
+        Turns.@Nullable Turn list(Request request) throws RequestException {
+            return isProbe(request)
+                    ? null
+                    : shares.listings().enter(shares.owners().partyOf(sender, bucket));
         }
 
-        /** Takes the memory for the answer of a write, which cannot be refused once it has taken effect. */
-        void expectAnswer(int bytes) throws RequestException {
+        /** Takes the memory for the answer to DeleteObjects, which cannot be refused once it has taken effect. */
+        void expectDeletions(long bodyLength) throws RequestException {
+            if (bodyLength < 0 || bodyLength > DocumentMemory.UNCOUNTED_BYTES) {
+                expectAnswer(DELETIONS_BYTES);
+            }
+        }
+
+        private void expectAnswer(int bytes) throws RequestException {
             if (answer == null) {
                 answer = shares.answers().hold(shares.owners().partyOf(sender, bucket), bytes);
             }

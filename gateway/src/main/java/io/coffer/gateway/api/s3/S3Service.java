@@ -21,7 +21,6 @@ import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.access.request.SenderCheck;
 import io.coffer.gateway.access.request.Subresources;
 import io.coffer.gateway.access.request.Target;
-import io.coffer.gateway.access.share.DocumentMemory;
 import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.api.s3.operation.Operation;
@@ -79,9 +78,6 @@ public final class S3Service implements ExchangeHandler, Measured {
     /** Operations on buckets that partitions answer. */
     static final Set<String> LISTINGS =
             Set.of("ListObjects", "ListObjectsV2", "ListObjectVersions", "ListMultipartUploads", "SearchObjects");
-
-    /** About what the answer to a long DeleteObjects takes besides the keys, which count with the request's document. */
-    private static final int DELETIONS_BYTES = 192 << 10;
 
     private static final String DELETE_OBJECTS = "DeleteObjects";
     private static final String CREATE_BUCKET = "s3:CreateBucket";
@@ -495,27 +491,16 @@ public final class S3Service implements ExchangeHandler, Measured {
             place.charge(kind);
         }
         request.notes().chargesSourcesWith(place::chargeSource);
-        if (spec.name().equals(DELETE_OBJECTS)
-                && (body.length() < 0 || body.length() > DocumentMemory.UNCOUNTED_BYTES)) {
-            place.expectAnswer(DELETIONS_BYTES);
+        if (spec.name().equals(DELETE_OBJECTS)) {
+            place.expectDeletions(body.length());
         }
         place.upload();
         Request opened =
                 request.isBodyOpen() ? request : request.withBody(bodies.open(spec.body(), body, request, place));
         Request authorized = ChecksumGate.withoutIgnored(opened, spec).authorized(bucket, permit);
-        try (Turns.Turn _ = kind == RequestClass.LIST && !isProbe(request) ? place.list() : null) {
+        try (Turns.Turn _ = kind == RequestClass.LIST ? place.list(request) : null) {
             return operate(operation, authorized, question, body);
         }
-    }
-
-    /** File systems ask with a listing of very few keys whether a folder exists. It takes too little memory to wait for a turn. */
-    private static boolean isProbe(Request request) {
-        String limit = request.query().first("max-keys");
-        return limit != null
-                && limit.length() == 1
-                && request.target().bucketName() != null
-                && !request.query().contains("uploads")
-                && !request.query().contains("uploadId");
     }
 
     private static RequestClass classOf(OperationSpec spec, String method) {
