@@ -40,7 +40,7 @@ public record DataSize(long bytes) implements Comparable<DataSize> {
             split++;
         }
         try {
-            BigDecimal number = new BigDecimal(trimmed.substring(0, split));
+            BigDecimal number = Amounts.parse(trimmed.substring(0, split));
             String name = trimmed.substring(split).strip();
             if (name.matches("(?i)[KMGTPE]")) {
                 String start = number.toPlainString() + name.toUpperCase(Locale.ROOT);

@@ -19,7 +19,7 @@ public final class Durations {
             split++;
         }
         try {
-            BigDecimal number = new BigDecimal(trimmed.substring(0, split));
+            BigDecimal number = Amounts.parse(trimmed.substring(0, split));
             long unit = unitNanos(trimmed.substring(split).strip());
             return Duration.ofNanos(number.multiply(BigDecimal.valueOf(unit)).longValueExact());
         } catch (ArithmeticException | NumberFormatException e) {

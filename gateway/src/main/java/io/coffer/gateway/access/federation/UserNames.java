@@ -39,7 +39,7 @@ public final class UserNames {
 
     /** The name that has this spelling. One that was cut cannot be restored, and is returned as it is. */
     static String original(String spelled) {
-        return spelled.matches("([^=%]|=[0-9A-F]{2})*")
+        return spelled.matches("([^=%]|=[0-9A-F]{2})*+")
                 ? URLDecoder.decode(spelled.replace("+", "%2B").replace('=', '%'), StandardCharsets.UTF_8)
                 : spelled;
     }

@@ -32,7 +32,7 @@ public final class SshKeys {
     private static final int ID_BYTES = 8;
     private static final Pattern TYPES =
             Pattern.compile("ssh-rsa|ssh-ed25519|ecdsa-sha2-nistp\\d+|sk-[a-z0-9-]+@openssh\\.com");
-    private static final Pattern OPENSSH = Pattern.compile("\\S+[ \\t]+(AAAA\\S+)[ \\t]*(.*)");
+    private static final Pattern OPENSSH = Pattern.compile("\\S++[ \\t]++(AAAA\\S++)[ \\t]*+(.*)");
 
     private SshKeys() {}
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Serves the console's files from the class path. They are the same for everybody, and need no session. Thread-safe. */
 public final class ConsoleFiles implements FrontEnd {
     /** Assets have a hash of their content in their names. */
-    private static final Pattern ASSET = Pattern.compile("/assets/[\\w-]+(\\.[\\w-]+)+");
+    private static final Pattern ASSET = Pattern.compile("/assets/[\\w-]+(\\.[\\w-]+){1,8}");
 
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final Map<String, String> TYPES = Map.of(

@@ -26,7 +26,7 @@ public final class MinioRequests {
     private static final String HEALTH = "/minio/health/";
 
     /** {@code KEY/DATE/REGION/s3/aws4_request} with nothing for the region. */
-    private static final Pattern NO_REGION = Pattern.compile("Credential=[^,\\s]+/[0-9]{8}//s3/aws4_request");
+    private static final Pattern NO_REGION = Pattern.compile("Credential=[^,\\s]{1,256}/[0-9]{8}//s3/aws4_request");
 
     private final RequestParser parser;
     private final ExchangeHandler admin;

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -43,17 +44,17 @@ final class AnswerReader {
     }
 
     private Map<String, String> headers() throws IOException {
-        Map<String, String> headers = new HashMap<>();
+        Map<String, StringJoiner> values = new HashMap<>();
         for (String line = line(); !line.isEmpty(); line = line()) {
             int colon = line.indexOf(':');
             if (colon < 1) {
                 throw malformed();
             }
-            headers.merge(
-                    line.substring(0, colon).toLowerCase(Locale.ROOT),
-                    line.substring(colon + 1).strip(),
-                    (first, next) -> first + ", " + next);
+            values.computeIfAbsent(line.substring(0, colon).toLowerCase(Locale.ROOT), _ -> new StringJoiner(", "))
+                    .add(line.substring(colon + 1).strip());
         }
+        Map<String, String> headers = new HashMap<>();
+        values.forEach((name, joined) -> headers.put(name, joined.toString()));
         return headers;
     }
 

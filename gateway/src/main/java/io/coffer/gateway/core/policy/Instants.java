@@ -28,7 +28,7 @@ final class Instants {
         }
         try {
             return OptionalLong.of(instant(text).toEpochMilli());
-        } catch (DateTimeException e) {
+        } catch (DateTimeException | ArithmeticException e) {
             return OptionalLong.empty();
         }
     }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 final class QueryTraits {
     private static final Pattern SCOPE =
             Pattern.compile("(?:/|%2F)(iam|sts|s3)(?:/|%2F)aws4_request", Pattern.CASE_INSENSITIVE);
-    private static final Pattern KEY = Pattern.compile("Credential=([^/%,\\s]+)(?:/|%2F)[0-9]{8}");
+    private static final Pattern KEY = Pattern.compile("Credential=([^/%,\\s]{1,256}+)(?:/|%2F)[0-9]{8}");
     private static final Pattern ACTION = Pattern.compile("[?&]Action=");
     private static final Pattern VERSION = Pattern.compile("[?&]Version=");
     private static final String FORM = "application/x-www-form-urlencoded";
