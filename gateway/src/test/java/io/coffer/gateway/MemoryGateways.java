@@ -83,6 +83,9 @@ public final class MemoryGateways implements AutoCloseable {
     /** The identity providers of the gateways that are made from now on. */
     public Sources sources = Sources.NONE;
 
+    /** The addresses to which the gateways that are made from now on may connect. */
+    public Outbound outbound = Outbound.DEFAULT;
+
     /** The gateway that gets the requests. */
     public Gateway gateway;
 
@@ -138,7 +141,7 @@ public final class MemoryGateways implements AutoCloseable {
                         audited::add,
                         Inspection.Local.ALONE,
                         AlarmDelivery.Settings.NONE,
-                        Outbound.DEFAULT,
+                        outbound,
                         sources,
                         Optional::empty,
                         () -> true,

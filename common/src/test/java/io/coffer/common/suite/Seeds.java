@@ -23,6 +23,10 @@ public final class Seeds {
         return REPLAYED != null;
     }
 
+    static boolean isSearch() {
+        return SEARCH_SECONDS != null;
+    }
+
     /** The seed of a test that makes a single run. It is a new one in the slow tier and in a search, so the test must print it. */
     public static long one() {
         if (isReplay()) {
