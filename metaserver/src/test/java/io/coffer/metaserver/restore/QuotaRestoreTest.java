@@ -2,7 +2,10 @@ package io.coffer.metaserver.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.quota.Allowance;
 import io.coffer.common.metadata.quota.AllowancesReply;
 import io.coffer.common.metadata.quota.GetAllowances;
@@ -25,6 +28,10 @@ final class QuotaRestoreTest extends RestoreFixture {
         store(COPIES, put("k", extent(COPIES)), 0, 1, 2);
         Quota quota;
         try (TestGroup system = openSystem()) {
+            for (int version = KnownVersions.FIRST + 1; version <= KnownVersions.EVENT_HOLDS; version++) {
+                system.tell(new ClusterCommand.RaiseClusterVersion(version));
+                group.tell(new RaiseGroupVersion(version));
+            }
             QuotaLimits limits = new QuotaLimits(new Quantity(5000, 5), 1, 0, QuotaLimits.Authority.OPERATOR);
             quota = system.tell(new QuotaCommand.SetQuota(new QuotaHolder.OfAccount(TestGroup.OWNER), limits))
                     .first()
@@ -34,13 +41,13 @@ final class QuotaRestoreTest extends RestoreFixture {
             system.tell(
                     new QuotaCommand.RequestGrant(quota.id(), List.of(recall), TestGroup.GROUP, new Quantity(100, 1)));
         }
-        group.tell(new SetAllowance(quota.id(), new Quantity(4500, 4), false));
+        group.tell(new SetAllowance(quota.id(), new Quantity(4500, 4, 4), false));
 
         assertThat(restore()).isEmpty();
 
         assertThat(ask(new GetAllowances(List.of(quota.id())), AllowancesReply.class)
                         .allowances())
-                .containsExactly(new Allowance(new Quantity(LENGTH, 1), Quantity.ZERO, Quantity.ZERO));
+                .containsExactly(new Allowance(new Quantity(LENGTH, 1, 1), Quantity.ZERO, Quantity.ZERO));
         assertThat(restored.ask(new QuotaQuery.GetQuota(quota.id())).first()).contains(quota);
         assertThat(restored.ask(new BucketQuery.GetBucket("b")).bucket().quotas())
                 .containsExactly(quota.id());
