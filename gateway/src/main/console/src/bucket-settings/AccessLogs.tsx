@@ -25,6 +25,7 @@ const store = inS3<Configuration>({
   root: "BucketLoggingStatus",
   action: "BucketLogging",
   put: ["put-bucket-logging", "--bucket-logging-status"],
+  hasAuthor: true,
 });
 
 export function AccessLogs() {

@@ -5,7 +5,7 @@ import { FormDialog } from "../ui/Dialog";
 import { JsonEditor } from "../ui/JsonEditor";
 import { showDone } from "../ui/notices";
 import { common } from "../ui/texts";
-import type { Store } from "./stores";
+import { isEmpty, type Store } from "./stores";
 import { t } from "./texts";
 
 /** A form changes only the members that it shows, and passes on all others. */
@@ -37,6 +37,8 @@ export function EditDialog<T extends object>(props: Editable<T> & { before: T; o
   const bucket = useBucket();
   const [text, setText] = useState(() => print(before));
   const draft = useMemo(() => parse<T>(text), [text]);
+  const unchanged = draft !== undefined && print(draft) === print(before);
+  const takesOver = unchanged && store.hasAuthor && !isEmpty(before);
   const save = async () => {
     if (!draft) return;
     // S3 has no conditional write for settings. This check leaves only a moment in which another's change can be lost.
@@ -51,7 +53,7 @@ export function EditDialog<T extends object>(props: Editable<T> & { before: T; o
       submit={common.save}
       onClose={onClose}
       onSubmit={save}
-      disabled={!draft || print(draft) === print(before)}
+      disabled={!draft || (unchanged && !takesOver)}
       command={store.command(bucket, draft ?? before, before)}
     >
       <SimpleGrid cols={{ base: 1, md: 2 }} spacing="lg">
@@ -69,6 +71,11 @@ export function EditDialog<T extends object>(props: Editable<T> & { before: T; o
           <JsonEditor label={t.document} value={text} onChange={setText} />
         </Stack>
       </SimpleGrid>
+      {takesOver && (
+        <Text size="sm" c="dimmed">
+          {t.takesOver}
+        </Text>
+      )}
     </FormDialog>
   );
 }

@@ -56,13 +56,14 @@ const FIELDS = [
   "LifecycleExpirationDate",
 ];
 
-/** S3 sets and deletes one inventory at a time. */
+/** S3 sets and deletes one inventory at a time. An unchanged list is set whole, which takes it over. */
 function changes(
   { InventoryConfigurationList: now = [] }: Configuration,
   { InventoryConfigurationList: before = [] }: Configuration,
 ) {
+  const same = (one: object, other: object) => JSON.stringify(one) === JSON.stringify(other);
   return {
-    set: now.filter((one) => !before.some((old) => JSON.stringify(old) === JSON.stringify(one))),
+    set: same(now, before) ? now : now.filter((one) => !before.some((old) => same(old, one))),
     deleted: before.filter((old) => !now.some(({ Id }) => Id === old.Id)),
   };
 }
@@ -70,6 +71,7 @@ function changes(
 const store: Store<Configuration> = {
   name: "inventory",
   reversible: false,
+  hasAuthor: true,
   async read(bucket) {
     const root = await s3Xml({
       method: "GET",

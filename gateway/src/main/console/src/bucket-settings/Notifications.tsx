@@ -28,6 +28,7 @@ const store = inS3<Configuration>({
   root: "NotificationConfiguration",
   action: "BucketNotification",
   put: ["put-bucket-notification-configuration", "--notification-configuration"],
+  hasAuthor: true,
 });
 
 const EVENTS = [

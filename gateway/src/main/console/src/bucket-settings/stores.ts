@@ -12,6 +12,8 @@ export interface Store<T> {
   command(bucket: string, document: T, before: T): string;
   /** Whether writing the earlier document undoes a change. */
   reversible: boolean;
+  /** Whether it configures work that runs with its writer's rights. Writing it unchanged then takes that work over. */
+  hasAuthor?: boolean;
 }
 
 interface Subresource {
@@ -27,6 +29,7 @@ interface Subresource {
   /** The error code of a bucket without it. */
   missing?: string;
   reversible?: boolean;
+  hasAuthor?: boolean;
   /** A header that belongs to the document, with its default. `aws s3api` takes it as an option. */
   header?: [name: string, standard: string];
 }
@@ -40,7 +43,7 @@ export function isEmpty(document: object): boolean {
 
 /** A setting that is a subresource of S3. */
 export function inS3<T extends object>(subresource: Subresource): Store<T> {
-  const { name, root, action, put, remove, missing = "", header, reversible = true } = subresource;
+  const { name, root, action, put, remove, missing = "", header, reversible = true, hasAuthor = false } = subresource;
   const query = { [name]: "" };
   const split = (document: T) => {
     const { [memberFor(header?.[0] ?? "")]: value, ...body } = document as Record<string, unknown>;
@@ -49,6 +52,7 @@ export function inS3<T extends object>(subresource: Subresource): Store<T> {
   return {
     name,
     reversible,
+    hasAuthor,
     async read(bucket) {
       try {
         const call = { method: "GET", bucket, query, action: `s3:Get${action}` } as const;

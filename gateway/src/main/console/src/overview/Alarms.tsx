@@ -14,6 +14,8 @@ const SHOWN_AT_FIRST = 5;
 const HARDWARE = { label: t.open.hardware, path: "/hardware" };
 const BACKUPS = { label: t.open.backups, path: "/backups" };
 const CERTIFICATES = { label: t.open.certificates, path: "/system/certificates" };
+const EVENTS = { label: t.open.events, path: "/events" };
+const REPLICATION = { label: t.open.replication, path: "/replication" };
 const JOBS = { label: t.open.jobs, path: "/system/jobs" };
 
 /** The pages on which the remedies are applied. All other alarms concern the hardware. */
@@ -24,18 +26,28 @@ const PAGES: Partial<Record<Alarm["kind"], typeof HARDWARE>> = {
   CERTIFICATE_EXPIRED: CERTIFICATES,
   CERTIFICATE_EXPIRING: CERTIFICATES,
   CERTIFICATE_ORDER_FAILED: CERTIFICATES,
-  EVENTS_SET_ASIDE: { label: t.open.events, path: "/events" },
+  EVENTS_SET_ASIDE: EVENTS,
   JOB_FAILING: JOBS,
   JOB_LATE: JOBS,
   METRICS_EXPOSED: { label: t.open.quotas, path: "/quotas" },
   QUOTA_NEARLY_FULL: { label: t.open.quotas, path: "/quotas" },
   ROOT_KEY_UNUSABLE: JOBS,
   TIER_OBJECTS_UNREADABLE: { label: t.open.tiers, path: "/tiers" },
-  WORK_STOPPED: JOBS,
+  WORK_STOPPED: { label: t.open.buckets, path: "/buckets" },
   UPGRADE_UNFINISHED: { label: t.open.upgrade, path: "/system/upgrade" },
 };
 
-function pageOf({ kind, diskId, nodeId }: Alarm) {
+/** The pages that list stopped work, by the job with which the subject of its alarm begins. */
+const STOPS: Record<string, typeof HARDWARE> = {
+  adoption: REPLICATION,
+  "event-delivery": EVENTS,
+  inventory: { label: t.open.inventories, path: "/inventories" },
+  replication: REPLICATION,
+};
+
+function pageOf({ kind, subject, diskId, nodeId }: Alarm) {
+  const stops = kind === "WORK_STOPPED" && STOPS[subject.split(" ")[0] ?? ""];
+  if (stops) return stops;
   const disk = diskId && { label: t.open.disk, path: address("/hardware", { disk: diskId }) };
   const node = nodeId && { label: t.open.node, path: address("/hardware", { node: nodeId }) };
   return PAGES[kind] ?? (disk || node || HARDWARE);

@@ -24,6 +24,7 @@ export const de: typeof en = {
   unknownShape: "Das Formular kann dieses Dokument nicht darstellen, aber Sie können es als Text weiter bearbeiten.",
   changedMeanwhile:
     "Jemand anderes hat diese Einstellung geändert, deshalb wurde nichts gespeichert. Schließen Sie das Formular und öffnen Sie es erneut.",
+  takesOver: "Wenn Sie ohne Änderung speichern, übernehmen Sie diese Einstellung. Es gelten dann Ihre Rechte.",
   switchedOff: (setting, source) => `Ein Administrator hat dies abgeschaltet (${setting}, Quelle: ${source}).`,
   versioning: "Versionierung",
   versioningText: "Bewahrt überschriebene und gelöschte Dateien auf, damit Sie sie wiederherstellen können.",

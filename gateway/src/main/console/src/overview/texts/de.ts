@@ -58,6 +58,9 @@ export const de: typeof en = {
     UPGRADE_UNFINISHED: "Upgrade nicht abgeschlossen",
   },
   open: {
+    buckets: "Zu den Buckets",
+    inventories: "Zu den Inventaren",
+    replication: "Zur Replikation",
     tiers: "Zum Tiering",
     disk: "Zur Platte",
     node: "Zum Knoten",

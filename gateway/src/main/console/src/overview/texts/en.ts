@@ -57,6 +57,9 @@ export const en = {
     UPGRADE_UNFINISHED: "Upgrade unfinished",
   },
   open: {
+    buckets: "Go to Buckets",
+    inventories: "Go to Inventories",
+    replication: "Go to Replication",
     tiers: "Go to Tiering",
     disk: "Open the disk",
     node: "Open the node",

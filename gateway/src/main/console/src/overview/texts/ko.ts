@@ -57,6 +57,9 @@ export const ko: typeof en = {
     UPGRADE_UNFINISHED: "업그레이드 미완료",
   },
   open: {
+    buckets: "버킷 보기",
+    inventories: "인벤토리 보기",
+    replication: "복제 보기",
     tiers: "계층화 보기",
     disk: "디스크 보기",
     node: "노드 보기",

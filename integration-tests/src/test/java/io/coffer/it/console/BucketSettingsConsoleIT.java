@@ -23,6 +23,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** An owner edits every setting of a bucket in its form. */
 @OwnStore
@@ -266,6 +268,60 @@ class BucketSettingsConsoleIT {
             assertThat(console.page().navigate(site + "docs/missing").status()).isEqualTo(404);
             assertThat(console.text("This is 404.html")).isVisible();
         }
+    }
+
+    @Test
+    void theWorkOfADeletedUserIsTakenOverBySavingItsForms() {
+        String bucket = store.newBucket();
+        String target = store.newBucket();
+        admin("POST", "accounts/-/users", "{'name':'ann'}");
+        admin("PUT", "accounts/-/users/ann/policies/AmazonS3FullAccess", "");
+        JsonNode key = JsonMapper.shared().readTree(admin("POST", "keys", "{'account':'-','user':'ann'}"));
+        try (Store ann = new Store(
+                process.s3(),
+                process.admin(),
+                key.get("accessKey").asString(),
+                key.get("secretKey").asString())) {
+            ann.s3()
+                    .putBucketLogging(put -> put.bucket(bucket)
+                            .bucketLoggingStatus(status -> status.loggingEnabled(
+                                    on -> on.targetBucket(target).targetPrefix(""))));
+            RawResponse stored = ann.request("PUT", "/" + bucket + "?inventory&id=daily")
+                    .document("""
+                    <InventoryConfiguration><Id>daily</Id><IsEnabled>true</IsEnabled><IncludedObjectVersions>All</IncludedObjectVersions>
+                    <Schedule><Frequency>Daily</Frequency></Schedule><Destination><S3BucketDestination><Format>CSV</Format>
+                    <Bucket>arn:aws:s3:::%s</Bucket></S3BucketDestination></Destination></InventoryConfiguration>""".formatted(target))
+                    .send();
+            assertThat(stored.status()).as(stored.text()).isIn(200, 204);
+        }
+        admin("DELETE", "accounts/-/users/ann?force=true", "");
+        try (Console console = settingsOf(bucket)) {
+            Locator logs = console.find(AriaRole.REGION, "Access logs");
+            Locator inventories = console.find(AriaRole.REGION, "Inventories");
+            assertThat(logs).containsText("user/ann");
+            console.button("Make a report now: daily").click();
+            assertThat(inventories).containsText("user/ann");
+            console.assertAccessible();
+
+            console.go("/overview").link("Go to Inventories").click();
+            assertThat(console.row(bucket)).containsText("Not permitted");
+
+            console.go("/buckets/" + bucket + "/settings");
+            edit(
+                    console,
+                    "Access logs",
+                    () -> assertThat(console.text("takes this setting over")).isVisible());
+            edit(console, "Inventories", () -> {});
+            assertThat(inventories).containsText("daily: Up to date");
+            assertThat(logs).not().containsText("Not permitted");
+        }
+    }
+
+    private String admin(String method, String path, String body) {
+        RawResponse answer =
+                store.admin(method, "/v1/" + path).body(body.replace('\'', '"')).send();
+        assertThat(answer.status()).as(answer.text()).isLessThan(300);
+        return answer.text();
     }
 
     private Console settingsOf(String bucket) {

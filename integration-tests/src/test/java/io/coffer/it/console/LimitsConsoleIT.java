@@ -81,6 +81,7 @@ final class LimitsConsoleIT {
         admin("POST", "tenants", "{'name':'%s'}", tenant);
         try (Console operator = CHROMIUM.signedIn(store).go("/tenants/tenant?name=" + tenant)) {
             limitsBuckets(operator);
+            limitsEntries(operator, tenant);
             operator.button("Remove the quota").click();
             submit(operator, "Remove");
             assertThat(card(operator)).containsText("This tenant has no quota.");
@@ -194,6 +195,20 @@ final class LimitsConsoleIT {
         submit(operator, "Save");
         assertThat(card(operator)).containsText("of 3");
         operator.assertAccessible();
+    }
+
+    private static void limitsEntries(Console operator, String tenant) {
+        operator.button("Edit the quota").click();
+        assertThat(operator.field("Metadata entries")).hasValue("auto");
+        operator.field("Objects").fill("10");
+        submit(operator, "Save");
+        assertThat(card(operator)).containsText("Metadata entries0 of 1,020");
+
+        operator.button("Edit the quota").click();
+        operator.field("Metadata entries").clear();
+        assertThat(operator.page().getByRole(AriaRole.DIALOG)).containsText("--tenant " + tenant + " --entries none");
+        submit(operator, "Save");
+        assertThat(card(operator)).not().containsText("Metadata entries");
     }
 
     private static Locator card(Console console) {

@@ -55,7 +55,7 @@ final class PeopleIT {
 
             seesOnlyItsTenant(dean, campus, other);
             createsPolicyGroupAndUser(dean, bucket);
-            addsAndDeletesAnSshKey(dean);
+            addsAndDeletesAnSshKey(dean, office.accountId());
             dean.link("Check access").click();
             dean.field("Resource").fill(bucket + "/private/plan");
             dean.button("Check").click();
@@ -145,7 +145,7 @@ final class PeopleIT {
         dean.assertAccessible();
     }
 
-    private static void addsAndDeletesAnSshKey(Console dean) {
+    private static void addsAndDeletesAnSshKey(Console dean, String accountId) {
         String fingerprint = "SHA256:QApy4kFVMUxwAvmCE7WhcTl0ex/YbmlnwU/CTD2G1PE";
         dean.button("Add SSH key").click();
         dean.field("Public key")
@@ -155,7 +155,7 @@ final class PeopleIT {
         dean.assertAccessible();
         dean.choose(fingerprint, "Delete");
         dean.button("Delete").click();
-        assertThat(dean.text("logs in to SFTP as")).isVisible();
+        assertThat(dean.text("logs in to SFTP as")).containsText("ann@" + accountId);
     }
 
     @Test

@@ -44,6 +44,7 @@ final class ReplicationConsoleIT {
             console.signIn(StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY).go("/replication");
             addRemote(console, store);
             replicate(console, store);
+            assignAndFree(console, store);
             adopt(console, store);
             abort(console);
             removeRemote(console, store);
@@ -84,7 +85,7 @@ final class ReplicationConsoleIT {
         console.button("Replicate a bucket").click();
         console.field("Destination").fill("self/copies");
         console.button("Start").click();
-        assertThat(console.row("self/copies")).containsText("Up to date");
+        assertThat(replication(console)).containsText("Up to date");
         console.assertAccessible();
 
         store.s3().deleteObject(delete -> delete.bucket("copies").key(MARKUP).versionId(version));
@@ -99,9 +100,30 @@ final class ReplicationConsoleIT {
         console.button("Resynchronise").click();
         assertThat(dialog(console)).isHidden();
         console.page().reload();
-        assertThat(console.row("self/copies")).containsText("Up to date");
+        assertThat(replication(console)).containsText("Up to date");
         verify(console, "The destination has every version");
         console.button("Close").click();
+    }
+
+    private static void assignAndFree(Console console, Store store) {
+        Locator owners = console.find(AriaRole.REGION, "Owners of destinations");
+        console.choose("self/copies", "Free");
+        console.button("Free").click();
+        assertThat(dialog(console)).containsText("photos is replicated to self/copies");
+        console.button("Cancel").click();
+
+        console.button("Assign a bucket").click();
+        console.field("Bucket there").fill("self/spare");
+        try (Store customer = store.newAccount()) {
+            console.field("Accounts").fill(customer.accountId());
+        }
+        console.assertAccessible();
+        console.button("Save").click();
+        assertThat(owners).containsText("self/spare");
+        console.choose("self/spare", "Free");
+        console.button("Free").click();
+        assertThat(dialog(console)).isHidden();
+        assertThat(owners).not().containsText("self/spare");
     }
 
     private static void verify(Console console, String verdict) {
@@ -159,7 +181,7 @@ final class ReplicationConsoleIT {
         console.button("Remove").click();
         assertThat(console.text("No remotes")).isVisible();
         put(store, "photos", "unsent");
-        assertThat(console.row("self/copies")).containsText("Interrupted");
+        assertThat(replication(console)).containsText("Interrupted");
         console.choose(REPLICATION, "Details");
         console.assertAccessible();
         console.button("Close").click();
@@ -176,6 +198,11 @@ final class ReplicationConsoleIT {
 
     private static Locator dialog(Console console) {
         return console.page().getByRole(AriaRole.DIALOG);
+    }
+
+    /** The row of the replication, which precedes that of its destination's owner. */
+    private static Locator replication(Console console) {
+        return console.row("self/copies").first();
     }
 
     private static Locator adoptions(Console console) {

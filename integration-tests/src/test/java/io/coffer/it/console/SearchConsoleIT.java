@@ -2,6 +2,7 @@ package io.coffer.it.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
@@ -60,6 +61,18 @@ final class SearchConsoleIT {
             console.page().goBack();
             console.link("2026/Red cat.jpg").click();
             assertThat(console.field("Search by prefix")).isVisible();
+
+            // Only a suspension stops an index, and that would also end this session.
+            console.page()
+                    .route(
+                            "**/v1/buckets/photos/search-index",
+                            route -> route.fulfill(
+                                    new Route.FulfillOptions()
+                                            .setContentType("application/json")
+                                            .setBody(
+                                                    "{\"state\":\"ready\",\"indexedObjects\":3,\"waitingChanges\":1,\"failure\":\"It waits.\"}")));
+            console.go("/buckets/photos/settings").page().reload();
+            assertThat(console.find(AriaRole.REGION, "Search index")).containsText("It waits.");
         }
     }
 }
