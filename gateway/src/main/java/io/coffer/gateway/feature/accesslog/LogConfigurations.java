@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.accesslog;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -21,16 +22,16 @@ import org.slf4j.LoggerFactory;
 public final class LogConfigurations {
     private static final Logger LOG = LoggerFactory.getLogger(LogConfigurations.class);
 
-    private final MetadataService metadata;
+    /** About the room that an object with one line needs. */
+    private static final Quantity SMALL_LOG = new Quantity(1024, 1, 1);
 
+    private final MetadataService metadata;
     private final BucketService changes;
     private final LogTargets targets;
     private final LogUploads uploads;
 
     LogConfigurations(MetadataService metadata, BucketService changes, LogTargets targets, LogUploads uploads) {
-
         this.metadata = metadata;
-
         this.changes = changes;
         this.targets = targets;
         this.uploads = uploads;
@@ -43,10 +44,18 @@ public final class LogConfigurations {
 
     /** The reason why a line of the bucket's log could not be delivered now; empty if it could. */
     public String failure(Bucket bucket, BucketLoggingStatus.Stored logging) throws RequestException {
+        if (!targets.isOffered(bucket)) {
+            return "No request is recorded, because the profile setting features.logging is off.";
+        }
         try {
-            targets.require(LogRoute.of(bucket, logging), metadata.idClock().millis());
+            Bucket target = targets.require(
+                    LogRoute.of(bucket, logging), metadata.idClock().millis());
+            metadata.allowances().requireRoom(target, SMALL_LOG);
             return "";
         } catch (RequestException e) {
+            if (e.error() == RequestError.QUOTA_EXCEEDED) {
+                return "Lines are dropped, because a quota of the target bucket is full. Raise it, or delete old logs.";
+            }
             return e.error() == RequestError.INVALID_TARGET_BUCKET_FOR_LOGGING
                     ? String.valueOf(e.getMessage())
                     : WorkStop.reasonOf(e);

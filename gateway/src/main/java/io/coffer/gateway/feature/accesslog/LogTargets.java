@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.accesslog;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.coffer.common.metadata.bucket.AccessControlList;
 import io.coffer.common.metadata.bucket.AccessControlList.Grantee;
 import io.coffer.common.metadata.bucket.AccessControlList.Permission;
@@ -173,8 +174,14 @@ final class LogTargets {
     }
 
     /** The same for an object that would begin now. */
-    void require(LogRoute route, long nowMillis) throws RequestException {
-        require(route, route.key(TimeUnit.MILLISECONDS.toDays(nowMillis), nowMillis, 0), nowMillis);
+    @CanIgnoreReturnValue
+    Bucket require(LogRoute route, long nowMillis) throws RequestException {
+        return require(route, route.key(TimeUnit.MILLISECONDS.toDays(nowMillis), nowMillis, 0), nowMillis);
+    }
+
+    /** Whether the profile of a bucket lets its requests be recorded. */
+    boolean isOffered(Bucket source) throws RequestException {
+        return switches.ofBucket(source).get(Switch.LOGGING);
     }
 
     /** Null if it is deleted. It has the tenant of its target. */

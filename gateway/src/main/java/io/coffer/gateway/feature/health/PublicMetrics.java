@@ -19,6 +19,9 @@ public final class PublicMetrics {
     public static final String REMEDY =
             "List your monitoring hosts in the setting admin.console.metrics-from of every gateway.";
 
+    private static final String WITHHELD =
+            "# The metrics of quotas and rate limits are withheld, because they name customers. " + REMEDY + "\n";
+
     private static final Predicate<String> NAMES_CUSTOMER =
             Pattern.compile("^(# \\w+ )?coffer_(quota|rate)_").asPredicate();
 
@@ -41,12 +44,14 @@ public final class PublicMetrics {
 
     public String text() {
         String text = all.get();
-        return limited || open
-                ? text
-                : text.lines()
-                        .filter(NAMES_CUSTOMER.negate())
-                        .map(line -> line + '\n')
-                        .collect(Collectors.joining());
+        if (limited || open) {
+            return text;
+        }
+        String rest = text.lines()
+                .filter(NAMES_CUSTOMER.negate())
+                .map(line -> line + '\n')
+                .collect(Collectors.joining());
+        return rest.length() < text.length() ? WITHHELD + rest : rest;
     }
 
     /** Reads the store's mark, and returns whether everybody can read the name of a customer now. */

@@ -129,10 +129,14 @@ final class UpkeepAlarms {
     private void quota(QuotaUse use) {
         Quota quota = use.quota();
         if (quota.limits().setBy() == QuotaLimits.Authority.OPERATOR) {
+            int percent = quota.limits().softPercent();
+            List<String> reached = use.reached(percent);
             alarms.add(AlarmKind.QUOTA_NEARLY_FULL.of(
                     quota.holder().kind() + " " + quota.name(),
-                    "The use has reached " + quota.limits().softPercent() + " % of its quota.",
-                    "Raise the quota, or ask its users to delete data."));
+                    "The use has reached " + percent + " % of its quota of " + String.join(" and of ", reached) + ".",
+                    reached.contains(QuotaUse.ENTRIES)
+                            ? "Raise the quota, or ask its users to delete versions and delete markers by their ids."
+                            : "Raise the quota, or ask its users to delete data."));
         }
     }
 
@@ -176,6 +180,16 @@ final class UpkeepAlarms {
         }
     }
 
+    private static String listOfStops(JobStatus job) {
+        String command = switch (job.kind()) {
+            case REPLICATION -> "replication status";
+            case EVENT_DELIVERY -> "event backlog";
+            case INVENTORY -> "inventory list";
+            default -> "";
+        };
+        return command.isEmpty() ? "" : " 'coffer admin " + command + "' shows all buckets.";
+    }
+
     private void jobs(Node node, JobReport report) {
         for (JobStatus job : report.jobs()) {
             if (job.state() == JobStatus.State.FAILING) {
@@ -186,7 +200,8 @@ final class UpkeepAlarms {
                         .of(
                                 job.kind().label() + " on " + Wording.of(node),
                                 job.stopped(),
-                                "Restore the right, or have the bucket's owner store the configuration again or remove it.")
+                                "Restore the right, or have the bucket's owner store the configuration again or remove it."
+                                        + listOfStops(job))
                         .at(node));
             }
             long lateHours = Duration.ofSeconds(job.lateSeconds()).toHours();

@@ -6,6 +6,8 @@ import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.Quota;
 import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.common.unit.DataSize;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A quota with its present use.
@@ -13,6 +15,8 @@ import io.coffer.common.unit.DataSize;
  * @param buckets the holder's number of buckets as in {@link QuotasReply.Counted}
  */
 public record QuotaUse(Quota quota, Quantity used, long buckets) {
+    public static final String ENTRIES = "metadata entries";
+
     private static final int PERCENT = 100;
 
     /** The limits minus the use, which may be negative. */
@@ -22,11 +26,19 @@ public record QuotaUse(Quota quota, Quantity used, long buckets) {
 
     /** Whether the use has reached this share of any limit. */
     public boolean hasReached(int percent) {
-        QuotaLimits limits = quota.limits();
-        return hasReached(used.bytes(), limits.stored().bytes(), percent)
-                || hasReached(used.objects(), limits.stored().objects(), percent)
-                || hasReached(used.entries(), limits.inForce().entries(), percent)
-                || hasReached(buckets, limits.buckets(), percent);
+        return !reached(percent).isEmpty();
+    }
+
+    /** Names the limits of which the use has reached this share. */
+    public List<String> reached(int percent) {
+        Quantity limits = quota.limits().inForce();
+        return Stream.of(
+                        hasReached(used.bytes(), limits.bytes(), percent) ? "bytes" : "",
+                        hasReached(used.objects(), limits.objects(), percent) ? "objects" : "",
+                        hasReached(used.entries(), limits.entries(), percent) ? ENTRIES : "",
+                        hasReached(buckets, quota.limits().buckets(), percent) ? "buckets" : "")
+                .filter(name -> !name.isEmpty())
+                .toList();
     }
 
     private static boolean hasReached(long used, long limit, int percent) {
@@ -61,7 +73,7 @@ public record QuotaUse(Quota quota, Quantity used, long buckets) {
         if (!left().covers(growth)) {
             throw new RefusedException(
                     Refusal.QUOTA_EXCEEDED,
-                    quota.exceeded("metadata entries", limits.entries(), used.entries(), growth.entries())
+                    quota.exceeded(ENTRIES, limits.entries(), used.entries(), growth.entries())
                                     .detail()
                             + " Delete versions or delete markers by their ids, or abort unfinished uploads.");
         }

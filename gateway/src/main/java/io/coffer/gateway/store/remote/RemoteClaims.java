@@ -62,6 +62,11 @@ public final class RemoteClaims {
         return owners(claimsOn(place, recent.get(page, () -> stored(page).read().value())));
     }
 
+    /** The same without a cache. */
+    public List<String> presentOwnersOf(RemoteBucket place) throws RequestException {
+        return owners(claimsOn(place, stored(pageOf(place.bucket())).read().value()));
+    }
+
     /**
      * Replaces the owners of a bucket, and returns the new ones.
      *

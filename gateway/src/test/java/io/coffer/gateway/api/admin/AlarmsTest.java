@@ -350,7 +350,7 @@ final class AlarmsTest extends AdminFixture {
         NamedValue.ofText(metadata, ValueNames.PRIVATE_METRICS).replace(0, "true");
 
         expect();
-        assertThat(unsigned("GET", "/metrics").text()).isEqualTo("coffer_up 1\n");
+        assertThat(unsigned("GET", "/metrics").text()).matches("# .* withheld.*metrics-from.*\ncoffer_up 1\n");
         assertThat(limited.text()).isEqualTo(scraped);
     }
 
@@ -399,6 +399,13 @@ final class AlarmsTest extends AdminFixture {
         expect(AlarmKind.JOB_LATE);
         assertThat(ok("GET", "/v1/jobs/packing", "").get("lateSeconds").asLong())
                 .isEqualTo(3599);
+    }
+
+    @Test
+    void stoppedWorkLeadsToItsStatus() throws Exception {
+        NamedValue.ofText(metadata, ValueNames.JOB_REPORT + GATEWAY)
+                .update(_ -> "1\nevent-delivery\tIDLE\t1\t0\t0\t0\t0\t\t0\tThe work waits.\n");
+        assertThat(expect(AlarmKind.WORK_STOPPED).get("remedy").asString()).contains("'coffer admin event backlog'");
     }
 
     @Test

@@ -93,8 +93,10 @@ final class QuotaRoutesTest extends TenantsFixture {
         assertThat(call("PATCH accounts/lab/quota {'unset':'entries'}").hasNonNull("entries"))
                 .isFalse();
         assertThat(send("PATCH accounts/lab/quota {'entries':-1}").status()).isEqualTo(400);
-        call("PATCH accounts/lab/quota {'entries':0,'unset':'bytes'}");
+        call("PATCH accounts/lab/quota {'entries':0}");
+        call("PATCH accounts/lab/quota {'unset':'bytes'}");
         assertThat(group.bucket("lab-data").quotas()).isEmpty();
+        assertThat(send("PATCH accounts/lab/quota {'entries':0}").status()).isEqualTo(400);
     }
 
     @Test
@@ -150,6 +152,17 @@ final class QuotaRoutesTest extends TenantsFixture {
                 .filteredOn(alarm -> alarm.kind() == AlarmKind.QUOTA_NEARLY_FULL)
                 .extracting(Alarm::subject)
                 .containsExactly("tenant campus");
+    }
+
+    @Test
+    void theAlarmNamesTheLimitThatIsNearlyReached() throws Exception {
+        finishUpgrade();
+        call("PUT accounts/lab/quota {'bytes':10240,'entries':2,'softPercent':50}");
+        quotaSurvey.run(_ -> true);
+
+        assertThat(health.check().alarms())
+                .extracting(Alarm::problem)
+                .contains("The use has reached 50 % of its quota of metadata entries.");
     }
 
     @Test

@@ -135,6 +135,7 @@ final class RemoteBucketsTest extends AdminFixture {
         assertTaken(one, "west/copy");
 
         replications.remove(group.bucket("ones"), COPY);
+        refused(run("DELETE", "/v1/remotes/wset/buckets/copy", ""), 404, "NoSuchRemoteBucket");
         done(run("DELETE", route, ""));
         assertThat(ok("GET", "/v1/remote-buckets", "").get("items")).isEmpty();
         owners.claim(one, COPY);

@@ -396,6 +396,13 @@ class AccessLogsTest {
         assertThat(keys()).isEmpty();
         assertThat(logs().metrics().value("coffer.access.log.dropped", "reason", "refused"))
                 .isEqualTo(1);
+        assertThat(failure()).contains("a quota of the target bucket is full");
+    }
+
+    private String failure() {
+        return owner.manage("GET", "buckets/data/access-log", Map.of())
+                .path("failure")
+                .asString();
     }
 
     @Test
@@ -435,10 +442,7 @@ class AccessLogsTest {
         owner.ok("DELETE", "/logs?policy", "");
         owner.manage("DELETE", "accounts/-/users/ann?force=true", Map.of());
         deliver();
-        assertThat(owner.manage("GET", "buckets/data/access-log", Map.of())
-                        .path("failure")
-                        .asString())
-                .contains("the author no longer exists");
+        assertThat(failure()).contains("the author no longer exists");
         assertThat(String.join("", lines())).doesNotContain("second");
 
         owner.ok("PUT", "/data?logging", status("logs", ""));
@@ -485,6 +489,7 @@ class AccessLogsTest {
         owner.ok("HEAD", "/data", "");
         deliver();
         assertThat(lines()).hasSize(1);
+        assertThat(failure()).contains("features.logging");
     }
 
     @Test

@@ -168,6 +168,10 @@ public final class QuotaRoutes {
             if (limits.isUnlimited() && setsSoftLevel) {
                 throw AdminException.invalid("a soft level needs at least one limit");
             }
+            if (limits.isUnlimited() && request.has(ENTRIES.name())) {
+                throw AdminException.invalid(
+                        "the automatic limit on entries follows a limit on bytes or objects; set one of those, or give a number");
+            }
             return limits;
         });
         return show(holder);

@@ -107,6 +107,12 @@ public final class DestinationRoutes {
                                 + "; stop that first");
             }
         }
+        if (owners.prepare() && remotes.claims().presentOwnersOf(place).isEmpty()) {
+            throw new AdminException(
+                    404,
+                    "NoSuchRemoteBucket",
+                    "no account has the bucket " + place + "; 'coffer admin remote buckets' shows the names");
+        }
         owners.assign(place, List.of());
     }
 
