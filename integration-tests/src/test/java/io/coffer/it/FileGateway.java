@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.coffer.deploy.share.ShareConfig;
 import io.coffer.it.store.Store;
 import java.io.IOException;
 import java.io.InputStream;
@@ -100,15 +101,31 @@ public final class FileGateway implements AutoCloseable {
 
     /** Runs {@code coffer share add} with the users and clients that the options name. */
     public Result addFor(String name, Store owner, String bucket, List<String> options) throws Exception {
-        List<String> command = new ArrayList<>(coffer(
-                "add",
-                name,
-                "--bucket",
-                bucket,
-                "--endpoint",
-                "http://" + clientAddress() + ":" + relay.getLocalPort()));
+        List<String> command = new ArrayList<>(coffer("add", name, "--bucket", bucket, "--endpoint", relayUrl()));
         command.addAll(options);
         return run(command, Map.of("COFFER_ACCESS_KEY", owner.accessKey(), "COFFER_SECRET_KEY", owner.secretKey()));
+    }
+
+    /** Has the effect of {@link #add} without its process and its checks, for tests with many shares. */
+    public void define(String name, Store owner, String bucket) throws Exception {
+        Path configs = Files.createDirectories(directory.resolve("etc"));
+        ShareConfig share = new ShareConfig(
+                relayUrl(),
+                "us-east-1",
+                "",
+                bucket,
+                "",
+                owner.accessKey(),
+                owner.secretKey(),
+                false,
+                List.of(USER),
+                List.of(clientAddress()),
+                ShareConfig.loadAll(configs).size() + 1);
+        Files.writeString(ShareConfig.file(configs, name), share.yaml());
+    }
+
+    private String relayUrl() {
+        return "http://" + clientAddress() + ":" + relay.getLocalPort();
     }
 
     public Result check() throws Exception {
@@ -208,22 +225,29 @@ public final class FileGateway implements AutoCloseable {
 
     /** @param user {@code %} for a guest */
     public Result smbAs(String user, String share, String commands) throws Exception {
-        return run(
-                List.of(
-                        "smbclient",
-                        "//" + address() + "/" + share,
-                        "-s",
-                        directory + "/client.conf",
-                        "-p",
-                        "445",
-                        "--use-kerberos=off",
-                        "-t",
-                        "120",
-                        "-U",
-                        user,
-                        "-c",
-                        commands),
-                Map.of("PASSWD", PASSWORD));
+        return run(HostNetwork.join(smbClient(user, share), "-c", commands), Map.of("PASSWD", PASSWORD));
+    }
+
+    /** Connects {@code smbclient}, which takes a command from each line of its input, and ends with that input. */
+    public Process smbSession(String share, Path output) throws IOException {
+        return builder(smbClient(USER, share), Map.of("PASSWD", PASSWORD))
+                .redirectOutput(output.toFile())
+                .start();
+    }
+
+    private List<String> smbClient(String user, String share) {
+        return List.of(
+                "smbclient",
+                "//" + address() + "/" + share,
+                "-s",
+                directory + "/client.conf",
+                "-p",
+                "445",
+                "--use-kerberos=off",
+                "-t",
+                "120",
+                "-U",
+                user);
     }
 
     /** The address of {@code SHARE/PATH} for {@link #nfs}. */

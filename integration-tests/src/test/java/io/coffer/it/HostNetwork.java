@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -40,7 +41,8 @@ public final class HostNetwork implements Hosts {
                     DIRECTORIES.stream().anyMatch(directory -> Files.isExecutable(Path.of(directory, tool))),
                     tool + " is not installed");
         }
-        String name = "coffer-try-" + ProcessHandle.current().pid();
+        // Several test classes of one process may ask at the same time.
+        String name = "coffer-try-" + UUID.randomUUID();
         try {
             run("ip", "netns", "add", name);
             run("ip", "netns", "exec", name, "iptables", "-L", "-n");

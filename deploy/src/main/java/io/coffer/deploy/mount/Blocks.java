@@ -1,22 +1,34 @@
 package io.coffer.deploy.mount;
 
+import io.coffer.common.time.Ticker;
 import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.files.FileException.Reason;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads objects in blocks, ahead of a sequential reader, and keeps the latest blocks. Every request names the ETag. Thread-safe; blocks. */
+/**
+ * Reads objects in blocks, ahead of a sequential reader, and keeps the latest blocks. Every request names the ETag. A block is used for
+ * {@link Tree#CACHE_LIFE}, and then only if the store still grants a read. Thread-safe; blocks.
+ */
 final class Blocks {
     private static final int BYTES = 2 << 20;
     private static final int AHEAD = 2;
 
     private record Block(Version version, long index) {}
 
+    /** @param askedNanos the time of the last request on which the bytes depend */
+    private record Kept(CompletableFuture<byte[]> bytes, long askedNanos) {}
+
+    private final Ticker ticker;
     private final long capacity = Math.clamp(Runtime.getRuntime().maxMemory() / 4 / BYTES, 8, 256);
 
     /** In the order of use. */
-    private final LinkedHashMap<Block, CompletableFuture<byte[]>> recent = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<Block, Kept> recent = new LinkedHashMap<>(16, 0.75f, true);
+
+    Blocks(Ticker ticker) {
+        this.ticker = ticker;
+    }
 
     /** Fills the buffer, which must end within the object. */
     void read(Version version, long offset, ByteBuffer into) throws FileException {
@@ -49,20 +61,29 @@ final class Blocks {
     }
 
     private CompletableFuture<byte[]> fetch(Block block) {
-        CompletableFuture<byte[]> bytes = recent.get(block);
-        if (bytes == null || bytes.isCompletedExceptionally()) {
-            Version version = block.version();
-            long start = block.index() * BYTES;
-            String range = "bytes=" + start + "-" + (Math.min(version.size(), start + BYTES) - 1);
-            bytes = Calls.start(() -> version.folders()
-                    .s3()
-                    .getObjectAsBytes(get -> get.bucket(version.folders().bucket())
-                            .key(version.key())
-                            .ifMatch(version.etag())
-                            .range(range))
-                    .asByteArrayUnsafe());
-            recent.put(block, bytes);
+        Kept kept = recent.get(block);
+        long now = ticker.nanos();
+        long start = block.index() * BYTES;
+        CompletableFuture<byte[]> bytes;
+        if (kept == null || kept.bytes().isCompletedExceptionally()) {
+            bytes = get(block.version(), start, Math.min(block.version().size(), start + BYTES));
+        } else if (now - kept.askedNanos() < Tree.CACHE_LIFE.toNanos()) {
+            return kept.bytes();
+        } else {
+            // HeadObject would not do, because it works in a write-only bucket and without the right to decrypt.
+            bytes = get(block.version(), start, start + 1).thenCompose(_ -> kept.bytes());
         }
+        recent.put(block, new Kept(bytes, now));
         return bytes;
+    }
+
+    private static CompletableFuture<byte[]> get(Version version, long start, long end) {
+        return Calls.start(() -> version.folders()
+                .s3()
+                .getObjectAsBytes(get -> get.bucket(version.folders().bucket())
+                        .key(version.key())
+                        .ifMatch(version.etag())
+                        .range("bytes=" + start + "-" + (end - 1)))
+                .asByteArrayUnsafe());
     }
 }

@@ -23,13 +23,14 @@ final class Contents {
     private final Tree tree;
     private final NodeTable table;
     private final Path spool;
-    private final Blocks blocks = new Blocks();
+    private final Blocks blocks;
     final ShareMetrics metrics;
 
     Contents(Tree tree, NodeTable table, Path spool) {
         this.tree = tree;
         this.table = table;
         this.spool = spool;
+        this.blocks = new Blocks(tree.ticker);
         this.metrics = new ShareMetrics(tree.tops().keySet(), spool);
     }
 

@@ -35,8 +35,8 @@ final class Tree {
     /** How long an answer of the store is used. */
     static final Duration CACHE_LIFE = Duration.ofSeconds(2);
 
+    final Ticker ticker;
     private final NodeTable table;
-    private final Ticker ticker;
     private final InstantSource clock;
 
     /** Ganesha does not check that a handle belongs to the export that it names, so ids must not be guessable. */

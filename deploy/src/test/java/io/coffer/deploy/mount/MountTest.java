@@ -118,6 +118,28 @@ final class MountTest {
     }
 
     @Test
+    void bytesThatWereReadBeforeNeedThePermissionAgain() throws IOException {
+        m.put("file", "secret");
+        Node file = m.find("file");
+        m.read(file);
+        m.calls.clear();
+        m.read(file);
+        assertThat(m.calls).isEmpty();
+        m.pass(EXPIRY);
+        assertThat(m.read(file)).isEqualTo("secret");
+        assertThat(m.calls).singleElement().extracting("range").isEqualTo("bytes=0-0");
+
+        m.s3.putBucketPolicy(put -> put.bucket(m.bucket).policy("""
+                {"Statement":[{"Effect":"Deny","Principal":"*","Action":"s3:GetObject","Resource":"arn:aws:s3:::%s/*"}]}
+                """.formatted(m.bucket)));
+        m.pass(EXPIRY);
+        refused(Reason.DENIED, () -> m.read(file));
+
+        m.s3.deleteBucketPolicy(delete -> delete.bucket(m.bucket));
+        assertThat(m.read(file)).isEqualTo("secret");
+    }
+
+    @Test
     void forNfsACreationAndATruncationAreStoredAtOnceOrHaveNoEffect() throws IOException {
         m.put("old", "content");
         m.names.create(m.top, "empty", true);

@@ -83,12 +83,19 @@ record NfsCalls(String host) {
     }
 
     void rename(byte[] folder, String from, String to) {
-        call(List.of(List.of(PUTFH, folder), List.of(SAVEFH), List.of(RENAME, from, to)))
-                .require();
+        tryRename(folder, from, to).require();
+    }
+
+    Reply tryRename(byte[] folder, String from, String to) {
+        return call(List.of(List.of(PUTFH, folder), List.of(SAVEFH), List.of(RENAME, from, to)));
     }
 
     void remove(byte[] folder, String name) {
-        call(List.of(List.of(PUTFH, folder), List.of(REMOVE, name))).require();
+        tryRemove(folder, name).require();
+    }
+
+    Reply tryRemove(byte[] folder, String name) {
+        return call(List.of(List.of(PUTFH, folder), List.of(REMOVE, name)));
     }
 
     private Reply call(List<List<Object>> operations) {
