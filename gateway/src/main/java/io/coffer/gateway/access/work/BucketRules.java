@@ -15,19 +15,28 @@ import io.coffer.gateway.core.policy.Match;
 import io.coffer.gateway.core.policy.Naming;
 import io.coffer.gateway.core.policy.Question;
 import io.coffer.gateway.core.policy.ResourceRules;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The statements of a bucket about work in it: its policy, its ACL and its public-access block. The ACLs of objects do not count, because no rule can
  * be stored on their strength.
  *
- * @param frozen whether the policy's denials are left out
+ * @param waived the denials of the policy that do not count
  */
-record BucketRules(ResourceFacts resources, Bucket bucket, boolean frozen) implements ResourceRules {
+record BucketRules(ResourceFacts resources, Bucket bucket, List<Match> waived) implements ResourceRules {
     @Override
     public @Nullable Match denial(Question question) throws RequestException {
-        BucketPolicy policy = frozen ? null : resources.policy(bucket);
-        return policy == null ? null : policy.denial(question, isOwn(question));
+        return denials(question).stream().findFirst().orElse(null);
+    }
+
+    List<Match> denials(Question question) throws RequestException {
+        BucketPolicy policy = resources.policy(bucket);
+        return policy == null
+                ? List.of()
+                : policy.allDenials(question, isOwn(question)).stream()
+                        .filter(denial -> !waived.contains(denial))
+                        .toList();
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.error.WorkStop;
 import io.coffer.gateway.core.policy.Evaluator;
+import io.coffer.gateway.core.policy.Match;
 import io.coffer.gateway.core.policy.Principal;
 import io.coffer.gateway.core.policy.Question;
 import io.coffer.gateway.core.policy.Resource;
@@ -99,9 +100,13 @@ public final class WorkAuthorizer implements WorkRights {
         if (who == null && need instanceof Need.Configuration) {
             return;
         }
-        boolean frozen =
-                need instanceof Need.Configuration && !decide(null, need, false).isAllowed();
-        Verdict verdict = decide(who, need, frozen);
+        List<Match> freezing = need instanceof Need.Configuration
+                ? new BucketRules(resources, need.bucket(), List.of()).denials(question(null, need))
+                : List.of();
+        Verdict verdict = Evaluator.decide(
+                question(who, need),
+                who == null ? Rights.ROOT : who.rights(),
+                new BucketRules(resources, need.bucket(), freezing));
         if (!verdict.isAllowed()) {
             throw stop(
                     who,
@@ -111,15 +116,13 @@ public final class WorkAuthorizer implements WorkRights {
     }
 
     /** The bucket's account stands in for an unknown author. */
-    private Verdict decide(Authors.@Nullable Present who, Need.Action need, boolean frozen) throws RequestException {
+    private Question question(Authors.@Nullable Present who, Need.Action need) {
         Bucket bucket = need.bucket();
-        Question question = new Question(
+        return new Question(
                 who == null ? new Principal.Root(bucket.owner(), "", "") : who.principal(),
                 need.action(),
                 Resource.InS3.of(bucket, need.key(), who == null ? bucket.tenant() : who.tenant()),
                 new WorkFacts(who == null ? null : who.principal(), bucket.owner(), need, now()));
-        return Evaluator.decide(
-                question, who == null ? Rights.ROOT : who.rights(), new BucketRules(resources, bucket, frozen));
     }
 
     private static RequestException stop(Authors.@Nullable Present who, Verdict verdict, String wanted) {

@@ -88,6 +88,13 @@ public final class BucketPolicy {
         return isAbout(question) ? statements.denial(asSeen(question, own), Match.Source.BUCKET, qualifiedName) : null;
     }
 
+    /** All statements that deny a request. Parameters as for {@link #denial}. */
+    public List<Match> allDenials(Question question, boolean own) throws RequestException {
+        return isAbout(question)
+                ? statements.allDenials(asSeen(question, own), Match.Source.BUCKET, qualifiedName)
+                : List.of();
+    }
+
     /** Of the statements that allow a request, the one that names its principal most closely. Parameters as for {@link #denial}. */
     public Grant grant(Question question, boolean own) throws RequestException {
         return isAbout(question)

@@ -1,6 +1,7 @@
 package io.coffer.gateway.core.policy;
 
 import io.coffer.gateway.core.error.RequestException;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,6 +30,17 @@ record Statements(List<Statement> denials, List<Statement> permissions) {
             }
         }
         return null;
+    }
+
+    /** All such statements. */
+    List<Match> allDenials(Question question, Match.Source source, String policy) throws RequestException {
+        List<Match> found = new ArrayList<>();
+        for (Statement statement : denials) {
+            if (statement.names(question.who()) != Naming.NONE && statement.covers(question)) {
+                found.add(new Match(source, policy, statement.name()));
+            }
+        }
+        return found;
     }
 
     /** Of the statements of a resource's policy that allow the request, the first that names the principal most closely. */

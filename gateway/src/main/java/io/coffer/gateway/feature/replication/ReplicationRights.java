@@ -77,6 +77,18 @@ record ReplicationRights(
         require(needs);
     }
 
+    boolean allows(ObjectVersion version) throws RequestException {
+        try {
+            require(version);
+            return true;
+        } catch (RequestException e) {
+            if (!WorkStop.is(e)) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
     private List<Need> ofContent(String key, @Nullable Map<String, String> tags) {
         List<Need> needs = new ArrayList<>();
         if (!isOfOperator()) {
@@ -115,13 +127,16 @@ record ReplicationRights(
         return List.copyOf(actions);
     }
 
-    /** The admin API records no author, and names its only rule after the destination. That also identifies the rules of earlier releases. */
+    /** The admin API records no author. Its only rule has the name of the destination and fixed options, which also identifies those of earlier releases. */
     private boolean isOfOperator() {
         return destination.kind() == ReplicationDestination.Kind.WRITE_BACK
-                || (author == null
-                        && destination.rules().stream()
-                                .allMatch(rule ->
-                                        rule.id().equals(destination.bucket().toString())));
+                || (author == null && destination.rules().stream().allMatch(this::hasFormOfOperator));
+    }
+
+    private boolean hasFormOfOperator(ReplicationRule rule) {
+        return rule.id().equals(destination.bucket().toString())
+                && rule.selection().equals(ReplicationRule.Selection.ALL)
+                && rule.replicas().equals(ReplicationRule.Replicas.PLAIN);
     }
 
     private void require(List<Need> needs) throws RequestException {

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.replication;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.RefusedException;
@@ -36,8 +37,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -83,6 +86,9 @@ final class ReplicationTurn {
 
     /** It is set before the first transfer, and replaced with each renewal. */
     private volatile @Nullable ReplicationRights rights;
+
+    /** The versions that transfers are sending, by their keys. */
+    private final Map<String, ObjectVersion> sending = new ConcurrentHashMap<>();
 
     /** The position of the scan once its present page is done. */
     private Runnable endOfPage = () -> {};
@@ -200,15 +206,23 @@ final class ReplicationTurn {
                         .equals(bucket.settings().withApplied(now.settings().applied()))) {
             return false;
         }
-        requireRights(now);
+        ReplicationRights present = requireRights(now);
+        for (ObjectVersion version : sending.values()) {
+            // The end of the turn interrupts the transfer, and the next turn sets the version aside.
+            if (!present.allows(version)) {
+                return false;
+            }
+        }
         parts.links().to(now, destination);
         return true;
     }
 
-    private void requireRights(Bucket source) throws IOException, RequestException {
+    @CanIgnoreReturnValue
+    private ReplicationRights requireRights(Bucket source) throws IOException, RequestException {
         ReplicationRights present = ReplicationRights.of(parts.site(), source, destination);
         present.requireAny();
         rights = present;
+        return present;
     }
 
     private void read() throws RefusedException, RequestException {
@@ -326,7 +340,12 @@ final class ReplicationTurn {
             cause = Attempts.causeOfFailure(
                     () -> {
                         present.require(version);
-                        return made.addAll(link.send(withBytes(version), pace));
+                        sending.put(key, version);
+                        try {
+                            return made.addAll(link.send(withBytes(version), pace));
+                        } finally {
+                            sending.remove(key);
+                        }
                     },
                     () -> {
                         present.requireAny();

@@ -9,23 +9,26 @@ import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.MemoryGateways;
 import io.coffer.gateway.access.federation.FakeDirectory;
-import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.federation.FederationSettings;
 import io.coffer.gateway.access.federation.KeystoneSettings;
 import io.coffer.gateway.access.federation.Sources;
 import io.coffer.gateway.access.identity.AccessKeys;
+import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Entities;
 import io.coffer.gateway.access.identity.SshKeys;
 import io.coffer.gateway.api.bridge.S3Bridge;
+import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
 import java.net.InetAddress;
 import java.security.KeyPairGenerator;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** A tenant has made the account example.com, with a user ann that has the public key of somebody else. */
 final class SftpLoginsTest {
@@ -63,6 +66,10 @@ final class SftpLoginsTest {
 
     private void useTheDirectory() throws Exception {
         store.newAccount("staff");
+        configureTheDirectory();
+    }
+
+    private void configureTheDirectory() throws Exception {
         store.sources = Sources.load(
                 new FederationSettings(
                         directory.settings("staff"),
@@ -136,11 +143,26 @@ final class SftpLoginsTest {
     }
 
     @Test
-    void theAccountOfTheDirectoryIsReserved() throws Exception {
-        useTheDirectory();
-        Federation federation = store.gateway.sftp().logins().federation();
+    void onlyAnOperatorCreatesTheAccountOfAnIdentityProvider() throws Exception {
+        configureTheDirectory();
+        AccountKeys.NewKey rootKey = store.gateway.accounts().createKey(root.id(), "");
+        MemoryGateways.Client operator = store.withKey(root, rootKey.accessKey(), rootKey.secretKey());
+        operator.manage("POST", "tenants", Map.of("name", "campus"));
+        operator.manage("POST", "accounts", Map.of("name", "office", "tenant", "campus"));
+        operator.manage("POST", "accounts/office/users", Map.of("name", "head"));
+        operator.manage("PUT", "accounts/office/users/head/operator", Map.of("role", "tenant-admin"));
+        JsonNode issued = operator.manage("POST", "keys", Map.of("account", "office", "user", "head"));
+        MemoryGateways.Client head = store.withKey(
+                store.gateway.identities().tenants().findAccount("office").orElseThrow(),
+                issued.path("accessKey").asString(),
+                issued.path("secretKey").asString());
 
-        assertThat(federation.reserves("staff", "campus")).isTrue();
-        assertThat(federation.reserves("office", "campus")).isFalse();
+        FakeExchange refused = head.signed("POST", "/v1/accounts", "{\"name\":\"staff\"}");
+        store.gateway.admin().handle(refused);
+
+        assertThat(refused.status()).isEqualTo(403);
+        assertThat(refused.text()).contains("reserved");
+        head.manage("POST", "accounts", Map.of("name", "lab"));
+        operator.manage("POST", "accounts", Map.of("name", "staff", "tenant", "campus"));
     }
 }

@@ -62,6 +62,19 @@ class EventRightsTest {
     }
 
     @Test
+    void aFrozenConfigurationHidesNoDenialOfItsAuthor() throws Exception {
+        configureAs("ann");
+        owner.ok(
+                "PUT",
+                "/data?policy",
+                MemoryGateways.policy(
+                        "{'Effect':'Deny','Principal':'*','Action':'s3:PutBucketNotification','Resource':'arn:aws:s3:::data'},"
+                                + "{'Effect':'Deny','Principal':{'AWS':'arn:aws:iam::" + owner.account.id()
+                                + ":user/ann'},'Action':'s3:*','Resource':'arn:aws:s3:::data'}"));
+        assertThat(stop()).contains("statement 2 of the policy of the bucket data denies");
+    }
+
+    @Test
     void eventsWaitForTheirAuthorButNotForAFrozenConfiguration() throws Exception {
         configureAs("ann");
         owner.ok(

@@ -14,6 +14,7 @@ import io.coffer.common.metadata.identity.Session;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.replica.RemoteBucket;
+import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.replica.ReplicationRule;
 import io.coffer.gateway.MemoryGateways;
 import io.coffer.gateway.access.identity.Caller;
@@ -22,12 +23,18 @@ import io.coffer.gateway.access.identity.Sessions;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.feature.replication.link.Comparison;
 import io.coffer.gateway.feature.replication.link.Link;
 import io.coffer.gateway.feature.replication.link.Site;
+import io.coffer.gateway.feature.replication.transfer.Pace;
 import io.coffer.gateway.store.change.Turn;
+import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,10 +85,14 @@ class ReplicationRightsTest {
     }
 
     private void takeTurn() throws Exception {
+        takeTurn((bucket, destination) -> Link.to(replications.site(), bucket, destination));
+    }
+
+    private void takeTurn(ReplicationTurn.Links links) throws Exception {
         store.pass(Duration.ofMinutes(1));
         Site site = replications.site();
         replications
-                .consumers((bucket, destination) -> Link.to(site, bucket, destination))
+                .consumers(links)
                 .takeTurn(new Turn(
                         site.metadata(),
                         GroupId.ONLY_BUCKETS,
@@ -214,6 +225,76 @@ class ReplicationRightsTest {
                 store.metadata.bucket("source"),
                 new RemoteBucket("", "copy"),
                 List.of(ReplicationRule.ofAll("copy", "")));
+        assertArrives();
+    }
+
+    @Test
+    void aCustomersRuleWithTheNameOfItsDestinationIsNotTakenForAnOperators() throws Exception {
+        owner.ok("PUT", "/source?replication", RULE.replace("<Rule>", "<Rule><ID>copy</ID>"));
+        store.finishUpgrade();
+        write();
+        store.set("source", Switch.ACCESS_MODE, Choices.AccessMode.WRITE_ONLY);
+        assertWaits("write-only");
+    }
+
+    @Test
+    void aVersionUnderAKeyWaitsWhileItsAuthorMayNotDecrypt() throws Exception {
+        store.finishUpgrade();
+        String criteria = "<SourceSelectionCriteria><SseKmsEncryptedObjects><Status>Enabled</Status>"
+                + "</SseKmsEncryptedObjects></SourceSelectionCriteria>";
+        owner.newUser("ann")
+                .ok("PUT", "/source?replication", RULE.replace("<Destination>", criteria + "<Destination>"));
+        String everything = "{'Effect':'Allow','Action':'s3:*','Resource':'*'}";
+        owner.permit("users/ann", everything + ",{'Effect':'Deny','Action':'kms:Decrypt','Resource':'*'}");
+        owner.ok("PUT", "/source/" + ++written, "x", "x-amz-server-side-encryption", "aws:kms");
+        takeTurn();
+        assertThat(copies()).isEmpty();
+        assertThat(status().failed()).singleElement().asString().contains("denies kms:Decrypt");
+
+        owner.permit("users/ann", everything);
+        assertArrives();
+    }
+
+    @Test
+    void aTransferEndsWhenOnlyItsKeyIsDenied() throws Exception {
+        ruleOf("ann");
+        write();
+        // The transfer lasts until the turn has renewed its link twice after the denial.
+        CountDownLatch overlooked = new CountDownLatch(2);
+        AtomicBoolean denied = new AtomicBoolean();
+        takeTurn((bucket, destination) -> {
+            Link real = Link.to(replications.site(), bucket, destination);
+            if (denied.get()) {
+                overlooked.countDown();
+            }
+            return new Link() {
+                @Override
+                public Facts check() throws IOException, RequestException {
+                    return real.check();
+                }
+
+                @Override
+                public List<ReplicaCommand.VersionReceipt> send(ObjectVersion version, Pace pace)
+                        throws IOException, RequestException {
+                    deny("copy", "s3:PutObject", version.key(), "'Principal':'*'");
+                    denied.set(true);
+                    try {
+                        overlooked.await();
+                    } catch (InterruptedException e) {
+                        throw new InterruptedIOException();
+                    }
+                    return real.send(version, pace);
+                }
+
+                @Override
+                public void compare(Comparison comparison) throws IOException, RequestException {
+                    real.compare(comparison);
+                }
+            };
+        });
+        assertThat(copies()).isEmpty();
+
+        owner.ok("DELETE", "/copy?policy", "");
         assertArrives();
     }
 

@@ -133,7 +133,11 @@ final class AdoptionTurn {
                     .require(
                             bucket.owner(),
                             null,
-                            List.of(new Need.Write(bucket, ReplicaChecks.REPLICATE_OBJECT, Need.ANY_NAME, null)));
+                            List.of(new Need.Write(
+                                    site.metadata().again(bucket),
+                                    ReplicaChecks.REPLICATE_OBJECT,
+                                    Need.ANY_NAME,
+                                    null)));
         }
     }
 
