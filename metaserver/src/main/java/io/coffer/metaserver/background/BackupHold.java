@@ -55,6 +55,12 @@ public final class BackupHold implements Measured {
 
     private long freedMillis;
 
+    /** Whether deleted objects have stayed because replaced copies were in their grace period. */
+    private boolean awaitsReplaced;
+
+    /** The time at which those copies were first found to be gone. */
+    private long replacedGoneMillis;
+
     private final Map<Search, Position> positions = new HashMap<>();
 
     private record Search(GroupId group, boolean onlyReplaced) {}
@@ -119,6 +125,7 @@ public final class BackupHold implements Measured {
         Map<DiskId, Long> expected = new HashMap<>();
         Set<DiskId> shortDisks = retention.shortDisks(map, isUnneeded, freed, expected);
         if (shortDisks.isEmpty()) {
+            awaitsReplaced = false;
             return Choice.NOTHING;
         }
         Set<VolumeId> volumes = map.volumes().values().stream()
@@ -147,6 +154,9 @@ public final class BackupHold implements Measured {
         }
         List<ExtentSlice> chosen = new ArrayList<>();
         Set<DiskId> stillShort = retention.shortDisks(map, isUnneeded, freed, expected);
+        if (!isReplaced && !kept.isEmpty() && waitsForReplaced(map, stillShort, nowMillis)) {
+            return Choice.NOTHING;
+        }
         for (ExtentSlice extent : kept) {
             Volume volume = Objects.requireNonNull(map.volumes().get(extent.volume()));
             if (isOn(volume, stillShort)) {
@@ -157,6 +167,18 @@ public final class BackupHold implements Measured {
             }
         }
         return new Choice(chosen, isReplaced);
+    }
+
+    /** Another server may have deleted the awaited copies, and the map shows their space only later. A full disk cannot wait for that. */
+    private boolean waitsForReplaced(ClusterMap map, Set<DiskId> stillShort, long nowMillis) {
+        if (awaitsReplaced && !stillShort.isEmpty()) {
+            replacedGoneMillis = nowMillis;
+        }
+        awaitsReplaced = stillShort.isEmpty();
+        return awaitsReplaced
+                || (Math.abs(nowMillis - replacedGoneMillis) < Limits.FREED_SPACE_REPORTED.toMillis()
+                        && map.disks().values().stream()
+                                .noneMatch(disk -> disk.isFull() && stillShort.contains(disk.id())));
     }
 
     /** Adds the share of each member in some bytes of a volume. A tier has none. */

@@ -418,6 +418,22 @@ final class BackupHoldTest {
     }
 
     @Test
+    void deletedObjectsStayUntilTheMapShowsTheSpaceThatAnotherServerHasFreed() throws Exception {
+        List<ExtentId> both = deleteAndConvert();
+        giveUpOne();
+        BackupHold waiting = hold;
+        hold = new BackupHold(calls, new BackupRetention());
+        pass(GRACE);
+
+        hold = waiting;
+        reclaim();
+        assertThat(stored()).containsOnly(both.getFirst());
+
+        giveUpOne();
+        assertThat(stored()).as("the shortage has lasted").isEmpty();
+    }
+
+    @Test
     void aDiskThatRefusesWritesDoesNotWaitForReplacedCopies() throws Exception {
         List<ExtentId> both = deleteAndConvert();
 
