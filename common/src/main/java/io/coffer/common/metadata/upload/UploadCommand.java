@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Commands that change multipart uploads and their parts. */
 public sealed interface UploadCommand<R extends Reply> extends BucketGroupCommand<R> {
+    /** The stored header that marks an upload as an access log's, and says when it is due. Clients can neither set nor see it. */
+    String LOG_DUE_HEADER = "x-coffer-log-due";
+
     /**
      * Begins an upload.
      *

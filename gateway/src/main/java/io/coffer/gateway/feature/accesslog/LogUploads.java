@@ -7,6 +7,7 @@ import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.upload.Upload;
+import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -33,8 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class LogUploads {
-    /** The stored header that marks an upload as a log's, and says when it is due. Clients can neither set nor see it. */
-    static final String DUE = "x-coffer-log-due";
+    private static final String DUE = UploadCommand.LOG_DUE_HEADER;
 
     /** Completing an upload is one command, which reads all of its parts. */
     private static final int MAX_PARTS = 2000;

@@ -8,6 +8,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.DeleteReply;
 import io.coffer.common.metadata.object.DeleteTarget;
+import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
@@ -15,11 +16,13 @@ import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.common.metadata.upload.Upload;
+import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.quota.Quotas;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -107,6 +110,18 @@ final class EntriesQuotaTest extends SplitFixture {
         assertThat(used(bucket)).isEqualTo(new Quantity(2, 2, 3));
         objects.uploads().completeWithAllParts(bucket, "a", upload.id());
         assertThat(used(bucket)).isEqualTo(new Quantity(2, 2, 2));
+    }
+
+    @Test
+    void theTinyPartsOfAnAccessLogAreNoEntries() throws Exception {
+        Bucket bucket = limited(unversioned(), 2);
+        ObjectAttributes marked = new ObjectAttributes(Map.of(UploadCommand.LOG_DUE_HEADER, "1"), Map.of());
+        NewObject log = new NewObject(bucket, "log", OWNER, marked, plain, WriteCondition.NONE, Switches.DEFAULT);
+        Upload upload = objects.uploads().create(log, OWNER, null, null);
+        for (int number = 1; number <= 4; number++) {
+            putPart(bucket, upload, number);
+        }
+        assertThat(used(bucket)).isEqualTo(new Quantity(4, 1, 1));
     }
 
     private Object putPart(Bucket bucket, Upload upload, int number) throws Exception {

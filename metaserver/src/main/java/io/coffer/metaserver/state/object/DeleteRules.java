@@ -69,6 +69,9 @@ final class DeleteRules {
             return deleteVersion(versions, target, selector);
         }
         Conditions.check(target, versions.current());
+        if (scope.partition().settings().quotas().isEmpty()) {
+            return deleteCurrent(scope, versions, versioning, owner, target.bypassGovernance());
+        }
         Usage before = scope.usage();
         DeleteReply reply = deleteCurrent(scope, versions, versioning, owner, target.bypassGovernance());
         // Only the marker of a key without a current object is growth.

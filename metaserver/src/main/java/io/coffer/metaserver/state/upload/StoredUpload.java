@@ -49,7 +49,7 @@ public record StoredUpload(
         this(sequence, owner, initiator, attributes, checksumAlgorithm, checksumType, parts, bytes, replacesObject, 0);
     }
 
-    /** @param countsSurplus whether the group has reached the version that counts surplus parts */
+    /** @param countsSurplus whether quotas count the surplus parts of this upload */
     StoredUpload withParts(int newParts, long newBytes, boolean countsSurplus) {
         long surplus = countsSurplus ? newParts - 1 - newBytes / StateLimits.MIN_PART_BYTES : 0;
         return new StoredUpload(

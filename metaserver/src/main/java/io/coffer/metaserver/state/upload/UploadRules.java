@@ -110,10 +110,11 @@ public final class UploadRules {
             bytes -= replaced.size();
         }
         long added = bytes;
-        StoredUpload grown = upload.withParts(
-                upload.parts() + (replaced == null ? 1 : 0),
-                upload.bytes() + added,
-                ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS));
+        // The store itself writes an access log in tiny parts, and bounds their number.
+        boolean countsSurplus = ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS)
+                && !upload.attributes().headers().containsKey(UploadCommand.LOG_DUE_HEADER);
+        StoredUpload grown =
+                upload.withParts(upload.parts() + (replaced == null ? 1 : 0), upload.bytes() + added, countsSurplus);
         scope.count(c.key(), usage -> usage.plusUploads(0, added, grown.surplusParts() - upload.surplusParts()));
         tx.put(UploadRows.UPLOADS, row(scope, c.key(), c.upload()), grown);
         return new PartReply(part.modifiedMillis());
