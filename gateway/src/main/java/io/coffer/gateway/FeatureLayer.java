@@ -165,7 +165,8 @@ final class FeatureLayer {
                 access.work,
                 access.profiles,
                 store.remotes,
-                store.tiers.classes());
+                store.tiers.classes(),
+                access.shares);
         ChangeLogs logs = new ChangeLogs(metadata, store.maps, store.bucketService);
         replications = new Replications(site, logs, rateShares::ofBandwidth, parts.random());
         searches = new Searches(

@@ -155,6 +155,29 @@ class SmallestBudgetIT {
         }
     }
 
+    /** The tenant's uploads get 25 MiB here, which the fifth file exceeds before its first part is full. */
+    @Test
+    void anUploadWhoseMemoryCanNeverComeSendsAShorterPart() throws Exception {
+        byte[] bytes = new byte[7_000_000];
+        new Random(2).nextBytes(bytes);
+        List<Integer> lengths = List.of(5_160_000, 5_160_000, 5_160_000, 5_160_000, 6_990_000);
+        try (ClientSession connection = greedy.logIn(ssh, SftpStore.portOf(process));
+                SftpClient sftp = SftpClientFactory.instance().createSftpClient(connection)) {
+            List<SftpClient.Handle> files = new ArrayList<>();
+            for (int length : lengths) {
+                files.add(sftp.open("/" + greedy.bucket + "/" + files.size(), OpenMode.Create, OpenMode.Write));
+                for (int at = 0; at < length; at += 30_000) {
+                    sftp.write(files.getLast(), at, bytes, at, 30_000);
+                }
+            }
+            for (SftpClient.Handle open : files) {
+                sftp.close(open);
+            }
+        }
+        assertThat(greedy.s3("GET", "/4").send().body()).isEqualTo(Arrays.copyOf(bytes, lengths.getLast()));
+        assertThat(greedy.s3("GET", "/4?partNumber=1").send().body().length).isBetween(5 << 20, (6 << 20) - 1);
+    }
+
     private void prepare() throws Exception {
         greedy.putLongKeys(1000);
         modest.putLongKeys(20);
@@ -219,6 +242,12 @@ class SmallestBudgetIT {
                         () -> greedy.store
                                 .request("PUT", "/minio/admin/v3/update-group-members")
                                 .body(emptyObjects(192 << 10))),
+                new Load(
+                        "a key derivation of MinIO",
+                        400,
+                        () -> greedy.store
+                                .request("PUT", "/minio/admin/v3/add-user?accessKey=ann")
+                                .body(new byte[100])),
                 new Load(
                         "a login at Keystone",
                         400,

@@ -23,8 +23,8 @@ public final class PolicyMemory implements Measured {
 
     private static final int PART_OF_HEAP = 8;
 
-    /** Enough for the largest session alone, however small the heap is. */
-    private static final long MIN_BYTES = 64L << 20;
+    /** Enough for a user with the most policies, however small the heap is. */
+    private static final long MIN_BYTES = 26L << 20;
 
     private static final int TAG_BYTES = 120;
 

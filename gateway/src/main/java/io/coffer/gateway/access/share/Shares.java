@@ -19,6 +19,7 @@ import java.time.Duration;
  * @param listings whose pages are being read and written as documents. The turn ends before the answer is sent
  * @param webhooks the deliveries of buckets to the event targets of accounts; each has a page of events and up to eight connections
  * @param answers long documents of all protocols that clients have not taken yet
+ * @param transferWindows the long pages of versions that replications and adoptions have under way. Without this memory they take short ones
  * @param documents of S3 requests
  * @param callBodies the bodies of calls and logins
  * @param callUploads calls and logins whose bodies are still arriving
@@ -37,6 +38,7 @@ public record Shares(
         Turns webhooks,
         PolicyMemory policies,
         AnswerMemory answers,
+        SharedBytes transferWindows,
         DocumentMemory documents,
         DocumentMemory callBodies,
         UploadPlaces callUploads,
@@ -70,16 +72,23 @@ public record Shares(
     /** A third of these is more than one target takes, so a silent webhook does not stop the others of its tenant. */
     private static final int WEBHOOKS = (int) Math.max(24, MemoryBudget.PROCESS.buffers(96));
 
+    /** A smaller heap has room for only one hash of a password at a time. */
+    private static final long HEAP_FOR_TWO_HASHES = 384L << 20;
+
+    private static final int WINDOWS_PART_OF_HEAP = 16;
+
     /** For the default number of connections, and without tenants of visitors. */
     public static Shares standard() {
         return of(HttpLimits.DEFAULT.maxConnections(), _ -> "");
     }
 
     public static Shares of(int connections, RequestPlaces.Owners owners) {
+        long heap = Runtime.getRuntime().maxMemory();
         return new Shares(
                 new Turns("calls", new Turns.Limits(48, 8, WAITING, PATIENCE)),
                 new Turns("logins", new Turns.Limits(64, 16, WAITING_LOGINS, PATIENCE)),
-                new Turns("passwords", new Turns.Limits(2, 1, WAITING, INNER_PATIENCE)),
+                new Turns(
+                        "passwords", new Turns.Limits(heap < HEAP_FOR_TWO_HASHES ? 1 : 2, 1, WAITING, INNER_PATIENCE)),
                 new Turns("sealed bodies", new Turns.Limits(1, 1, WAITING, INNER_PATIENCE)),
                 new Turns("simulations", new Turns.Limits(2, 1, WAITING, INNER_PATIENCE)),
                 new Turns("costly decisions", new Turns.Limits(2, 1, WAITING_REQUESTS, INNER_PATIENCE)),
@@ -87,6 +96,7 @@ public record Shares(
                 new Turns("deliveries to webhooks", new Turns.Limits(WEBHOOKS, WEBHOOKS / 3, WAITING, PATIENCE)),
                 PolicyMemory.ofHeap(),
                 AnswerMemory.ofHeap(),
+                new SharedBytes("memory for transfers", heap / WINDOWS_PART_OF_HEAP),
                 DocumentMemory.ofHeap(),
                 new DocumentMemory(CALL_BODY_BYTES),
                 new UploadPlaces(CALL_TRANSFERS),
@@ -112,6 +122,7 @@ public record Shares(
         metrics.include(listings, "queue", "listings");
         metrics.include(webhooks, "queue", "webhooks");
         metrics.include(answers, "use", "answers");
+        metrics.include(transferWindows, "use", "transfer_windows");
         metrics.include(policies, "use", "policies");
         metrics.include(documents, "use", "documents");
         metrics.include(callBodies, "use", "call_bodies");

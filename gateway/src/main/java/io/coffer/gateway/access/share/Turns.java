@@ -57,6 +57,9 @@ public final class Turns implements Measured {
         int running;
         int waiting;
 
+        /** The places of the callers that wait for a further one. */
+        int stalled;
+
         Line(@Nullable Line above, String name) {
             this.above = above;
             this.name = name;
@@ -144,6 +147,33 @@ public final class Turns implements Measured {
     /** Waits for a place. SlowDown if the queue is full or the wait is too long. */
     public Turn enter(Party party) throws RequestException {
         return join(party).await();
+    }
+
+    /** The same for a caller that holds places already. Returns null at once if only callers that wait too could give it one. */
+    public @Nullable Turn enterHolding(Party party, int held) throws RequestException {
+        if (held == 0) {
+            return enter(party);
+        }
+        Line group;
+        Turn turn;
+        synchronized (this) {
+            group = all.below(party.group());
+            if (group.stalled + held >= limits.share() || all.stalled + held >= limits.places()) {
+                return null;
+            }
+            stall(group, held);
+            turn = join(party);
+        }
+        try {
+            return turn.await();
+        } finally {
+            stall(group, -held);
+        }
+    }
+
+    private synchronized void stall(Line group, int places) {
+        group.stalled += places;
+        all.stalled += places;
     }
 
     synchronized Turn join(Party party) {

@@ -1,6 +1,8 @@
 package io.coffer.gateway.api.keystone;
 
 import io.coffer.gateway.core.http.Headers;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -15,6 +17,10 @@ record Answer(int status, Headers headers, @Nullable ObjectNode document, boolea
 
     static Answer of(ObjectNode document) {
         return new Answer(200, Headers.EMPTY, document, false);
+    }
+
+    ByteBuffer body() {
+        return ByteBuffer.wrap(document == null ? new byte[0] : (document + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /** It may hold a token or a secret. */

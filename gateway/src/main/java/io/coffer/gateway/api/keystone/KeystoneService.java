@@ -17,7 +17,7 @@ import io.coffer.gateway.core.http.RequestBodyException;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.http.ResponseHead;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -109,7 +109,8 @@ public final class KeystoneService implements FrontEnd {
                 && !head.headers().contains("Authorization")) {
             String base = Call.base(exchange);
             Headers preferred = Headers.of("Location", new Documents(Version.V3, base).root() + "/");
-            send(exchange, ids.nextId(), new Answer(300, preferred, Documents.versions(base), false));
+            Answer versions = new Answer(300, preferred, Documents.versions(base), false);
+            send(exchange, ids.nextId(), versions, versions.body());
             return true;
         }
         return false;
@@ -125,10 +126,14 @@ public final class KeystoneService implements FrontEnd {
                         clock.millis(),
                         exchange.peer().address())
                 .target("/" + version.segment());
-        try (Work.Scope scope = new Work(id).enter()) {
+        try (Work.Scope scope = new Work(id).enter();
+                Ticket ticket = shares.ticket(exchange.transfer())) {
             Answer answer;
+            ByteBuffer body;
             try {
-                answer = run(exchange, documents, event);
+                answer = run(exchange, documents, event, ticket);
+                body = answer.body();
+                ticket.answerWith(body, exchange.peer().address().getAddress());
                 if (answer.audited()) {
                     audit.record(event.succeeded(answer.status()));
                 }
@@ -139,12 +144,14 @@ public final class KeystoneService implements FrontEnd {
                         ? Headers.of("WWW-Authenticate", "Keystone uri=\"" + documents.root() + "\"")
                         : Headers.EMPTY;
                 answer = new Answer(failure.status(), headers, Documents.error(failure), false);
+                body = answer.body();
             }
-            send(exchange, id, answer);
+            ticket.endTurn();
+            send(exchange, id, answer, body);
         }
     }
 
-    private Answer run(Exchange exchange, Documents documents, AuditEvent.Builder event)
+    private Answer run(Exchange exchange, Documents documents, AuditEvent.Builder event, Ticket ticket)
             throws KeystoneException, RequestException, IOException {
         RequestHead head = exchange.head();
         Request request = Request.parse(head.method(), head.target(), head.headers(), null);
@@ -166,9 +173,7 @@ public final class KeystoneService implements FrontEnd {
         if (route.method().equals("GET")) {
             event.changesNothing();
         }
-        try (Ticket ticket = shares.ticket(exchange.transfer())) {
-            return route.handler().answer(new Call(exchange, request, documents, path, clock.millis(), event, ticket));
-        }
+        return route.handler().answer(new Call(exchange, request, documents, path, clock.millis(), event, ticket));
     }
 
     /** HEAD is answered as GET is, without the body. */
@@ -198,7 +203,7 @@ public final class KeystoneService implements FrontEnd {
         };
     }
 
-    private static void send(Exchange exchange, String id, Answer answer) {
+    private static void send(Exchange exchange, String id, Answer answer, ByteBuffer body) {
         ObjectNode document = answer.document();
         Headers headers = new Headers.Builder()
                 .add("x-openstack-request-id", "req-" + id)
@@ -209,7 +214,7 @@ public final class KeystoneService implements FrontEnd {
                 .build();
         ResponseHead head = new ResponseHead(answer.status(), headers);
         if (document != null) {
-            exchange.send(head, StandardCharsets.UTF_8.encode(document + "\n"));
+            exchange.send(head, body);
             return;
         }
         try {

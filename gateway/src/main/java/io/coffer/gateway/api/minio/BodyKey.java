@@ -15,8 +15,6 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
-import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
-import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /**
  * The key with which the admin protocol seals a body. It is derived from the caller's secret key and a salt, which is expensive, and may
@@ -38,8 +36,6 @@ public final class BodyKey {
     private static final int KEY_BYTES = 32;
     private static final byte LAST_FRAGMENT = (byte) 0x80;
 
-    private static final int ARGON2_KIB = 65_536;
-    private static final int ARGON2_LANES = 4;
     private static final int PBKDF2_ROUNDS = 8_192;
 
     /** How the key is derived, and which cipher uses it. */
@@ -70,7 +66,9 @@ public final class BodyKey {
         this.algorithm = algorithm;
         this.salt = salt;
         this.key = new SecretKeySpec(
-                algorithm == Algorithm.PBKDF2_AES ? pbkdf2(secret, salt) : argon2(secret, salt),
+                algorithm == Algorithm.PBKDF2_AES
+                        ? pbkdf2(secret, salt)
+                        : OffHeapArgon2.derive(secret.getBytes(StandardCharsets.UTF_8), salt, KEY_BYTES),
                 algorithm == Algorithm.ARGON2_CHACHA ? "ChaCha20" : "AES");
     }
 
@@ -84,20 +82,6 @@ public final class BodyKey {
     /** Derives the key that the header of a sealed body names; empty if there is no such header. */
     public static Optional<BodyKey> of(byte[] sealed, String secret) {
         return Algorithm.of(sealed).map(algorithm -> new BodyKey(algorithm, secret, Arrays.copyOf(sealed, SALT_BYTES)));
-    }
-
-    private static byte[] argon2(String secret, byte[] salt) {
-        Argon2BytesGenerator generator = new Argon2BytesGenerator();
-        generator.init(new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
-                .withVersion(Argon2Parameters.ARGON2_VERSION_13)
-                .withIterations(1)
-                .withMemoryAsKB(ARGON2_KIB)
-                .withParallelism(ARGON2_LANES)
-                .withSalt(salt)
-                .build());
-        byte[] key = new byte[KEY_BYTES];
-        generator.generateBytes(secret.getBytes(StandardCharsets.UTF_8), key);
-        return key;
     }
 
     private static byte[] pbkdf2(String secret, byte[] salt) {

@@ -6,7 +6,7 @@ import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.core.error.RequestException;
 import java.util.function.Supplier;
 
-/** Derives the keys of one caller's bodies in its turn, because Argon2 takes 64 MiB of the heap and a processor for a noticeable time. */
+/** Derives the keys of one caller's bodies in its turn, because Argon2 takes 64 MiB and a processor for a noticeable time. */
 record Derivations(Turns turns, Party caller) {
     <T> T run(Supplier<T> derivation) throws MinioException {
         try (Turns.Turn _ = turns.enter(caller)) {

@@ -71,6 +71,11 @@ final class Admission {
         return new Place(exchange);
     }
 
+    /** Whether a request changes nothing, so that its answer can still be refused. */
+    static boolean isRead(String method, String operation) {
+        return method.equals("GET") || operation.equals("DescribeReplicas");
+    }
+
     /** File systems ask with a listing of very few keys whether a folder exists. It takes too little memory to wait for a turn. */
     private static boolean isProbe(Request request) {
         String limit = request.query().first("max-keys");

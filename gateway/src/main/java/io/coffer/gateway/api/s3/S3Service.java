@@ -312,7 +312,7 @@ public final class S3Service implements ExchangeHandler, Measured {
             if (response.content() instanceof S3Response.Content.Stream(long _, S3Response.Body object)) {
                 beginDownload(place, object);
             } else if (response.content() instanceof S3Response.Content.Xml(ByteBuffer document)) {
-                place.answerWith(document, exchange.head().method().equals("GET"));
+                place.answerWith(document, Admission.isRead(exchange.head().method(), outcome.operation()));
             }
             return response;
         } catch (RequestException | IOException | RuntimeException e) {

@@ -73,20 +73,33 @@ final class SessionMemory {
         unbuffered = end;
     }
 
-    /** Counts more or fewer bytes of uploads, and waits for the turns that more of them need. */
-    void changeUploads(long difference) throws FileException {
+    /**
+     * Counts more or fewer bytes of uploads, and waits for the turns that more of them need.
+     *
+     * @return false if sessions would wait for one another. The caller must then give up bytes at once
+     */
+    boolean changeUploads(long difference) throws FileException {
         uploadBytes += difference;
         if (small == null && uploadBytes > TINY_BYTES && turns.isEmpty()) {
             small = tryBuffer(SMALL_BYTES);
         }
         try {
             while (difference > 0 && turns.size() < neededTurns()) {
-                turns.add(pools.uploads().enter(party));
+                Turns.Turn turn = pools.uploads().enterHolding(party, turns.size());
+                if (turn == null) {
+                    return false;
+                }
+                turns.add(turn);
             }
         } catch (RequestException e) {
-            throw new FileException(Reason.FAILED, "Too many uploads are under way. Try again later.");
+            throw tooManyUploads();
         }
         releaseUploads(0);
+        return true;
+    }
+
+    static FileException tooManyUploads() {
+        return new FileException(Reason.FAILED, "Too many uploads are under way. Try again later.");
     }
 
     void releaseUploads(long bytes) {

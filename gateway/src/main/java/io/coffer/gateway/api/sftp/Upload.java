@@ -45,6 +45,9 @@ final class Upload implements SftpFiles.Handle {
     /** The sum of the 10,000 parts that an upload can have: a thousand each of one to ten times the first size. */
     private static final long MAX_BYTES = 55_000L * PART_BYTES;
 
+    /** The least size that S3 allows for a part other than the last. */
+    private static final int MIN_PART_BYTES = 5 << 20;
+
     /** The most bytes that may wait for earlier ones. */
     private static final int MAX_EARLY_BYTES = 4 << 20;
 
@@ -85,6 +88,9 @@ final class Upload implements SftpFiles.Handle {
     private long partBytes;
     private long earlyBytes;
     private long counted;
+
+    /** It shrinks with each part that is sent before it is full. */
+    private long maxBytes = MAX_BYTES;
 
     /** The flags with which a file was opened. */
     record Mode(boolean create, boolean exclusive, boolean truncate, boolean append) {}
@@ -166,7 +172,7 @@ final class Upload implements SftpFiles.Handle {
     }
 
     private void requireRoom(long wanted) throws FileException {
-        if (wanted > MAX_BYTES) {
+        if (wanted > maxBytes) {
             throw new FileException(Reason.TOO_LARGE, "The file is too large for SFTP.");
         }
         Instant now = clock.instant();
@@ -290,16 +296,28 @@ final class Upload implements SftpFiles.Handle {
         }
         position += bytes.length;
         partBytes += bytes.length;
-        if (partBytes >= (long) PART_BYTES * (1 + parts.size() / 1000)) {
+        if (partBytes >= fullPartBytes()) {
             sendPart();
         }
         count();
     }
 
+    private long fullPartBytes() {
+        return (long) PART_BYTES * (1 + parts.size() / 1000);
+    }
+
+    /** If the memory for a full part can never come, a shorter part is sent. */
     private void count() throws FileException {
         long before = counted;
         counted = partBytes + earlyBytes;
-        memory.changeUploads(counted - before);
+        if (!memory.changeUploads(counted - before)) {
+            maxBytes -= fullPartBytes() - partBytes;
+            if (partBytes < MIN_PART_BYTES || size > maxBytes) {
+                throw SessionMemory.tooManyUploads();
+            }
+            sendPart();
+            count();
+        }
     }
 
     private void sendPart() throws FileException {

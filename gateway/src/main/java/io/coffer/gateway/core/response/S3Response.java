@@ -30,15 +30,12 @@ public record S3Response(
         return new S3Response(status, headers, new Content.Empty());
     }
 
-    /** A successful response with a short body that is not XML. */
+    /** A successful response with a document that is not XML. */
     public static S3Response binary(byte[] body) {
         Headers headers = new Headers.Builder()
                 .add("Content-Type", "application/octet-stream")
                 .build();
-        return new S3Response(200, headers, new Content.Stream(body.length, sink -> {
-            sink.write(ByteBuffer.wrap(body));
-            sink.finish();
-        }));
+        return new S3Response(200, headers, new Content.Xml(ByteBuffer.wrap(body)));
     }
 
     /** A whole XML document, {@code <?xml …?>} included. */

@@ -46,7 +46,7 @@ final class Backlog {
     static final class Batch {
         final long day;
         final int count;
-        private final int length;
+        final int length;
         private byte @Nullable [] lines;
         private @Nullable String file;
 

@@ -2,17 +2,29 @@ package io.coffer.gateway.feature.accesslog;
 
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.unit.MemoryBudget;
+import io.coffer.gateway.access.share.Lease;
+import java.io.InterruptedIOException;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts where the lines of access logs are, and holds them to the room that they may take. Thread-safe. */
 public final class LogLedger implements Measured {
+    /** Shorter parts are not counted, because the number of threads bounds them. */
+    private static final int SHORT_PART_BYTES = 32 << 10;
+
+    /** A part is copied a few times on its way. */
+    private static final int COPIES = 4;
+
     private final MetricSet metrics = new MetricSet();
     private final Room room;
+    private final int maxSentBytes;
+    private final Semaphore sending;
     private final AtomicLong memory = new AtomicLong();
     private final AtomicLong disk = new AtomicLong();
     private final LongAdder stored =
@@ -29,7 +41,12 @@ public final class LogLedger implements Measured {
      * @param diskBytesOfBucket less than all, so that one target that is stuck leaves room for the others
      */
     record Room(long memoryBytes, long diskBytes, long diskBytesOfBucket) {
-        static final Room DEFAULT = new Room(64L << 20, 1L << 30, 256L << 20);
+        static final Room DEFAULT = new Room(
+                Math.min(
+                        MemoryBudget.PROCESS.atMost(64L << 20),
+                        Runtime.getRuntime().maxMemory() / 8),
+                1L << 30,
+                256L << 20);
     }
 
     /** Why lines were dropped. */
@@ -48,6 +65,8 @@ public final class LogLedger implements Measured {
 
     LogLedger(Room room) {
         this.room = room;
+        this.maxSentBytes = Math.toIntExact(room.memoryBytes() / COPIES);
+        this.sending = new Semaphore(maxSentBytes, true);
         for (Loss loss : Loss.values()) {
             dropped.put(
                     loss,
@@ -72,6 +91,21 @@ public final class LogLedger implements Measured {
         }
         memory.addAndGet(-bytes);
         return false;
+    }
+
+    /** Waits for the memory in which a part is sent. Many routes may read their lines from the disk at once. */
+    Lease awaitSending(int bytes) throws InterruptedIOException {
+        if (bytes <= SHORT_PART_BYTES) {
+            return Lease.NONE;
+        }
+        int counted = Math.min(bytes, maxSentBytes);
+        try {
+            sending.acquire(counted);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the gateway stops");
+        }
+        return () -> sending.release(counted);
     }
 
     void freeMemory(int bytes) {

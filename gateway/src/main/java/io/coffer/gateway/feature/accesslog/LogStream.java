@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.accesslog;
 
+import io.coffer.gateway.access.share.Lease;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.error.WorkStop;
@@ -92,7 +93,11 @@ final class LogStream {
     void ship(boolean last) {
         try {
             while (backlog.isBehind()) {
-                storeOldest();
+                List<Backlog.Batch> oldest = backlog.oldest(nextBatches);
+                try (Lease _ = ledger.awaitSending(
+                        oldest.stream().mapToInt(batch -> batch.length).sum())) {
+                    storeOldest(oldest);
+                }
             }
             setStop("");
             if (isDue(last)) {
@@ -117,10 +122,10 @@ final class LogStream {
     }
 
     /** Takes some of the oldest batches out of the backlog, unless it throws. */
-    private void storeOldest() throws RequestException, IOException {
+    private void storeOldest(List<Backlog.Batch> oldest) throws RequestException, IOException {
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
         List<Backlog.Batch> batches = new ArrayList<>();
-        for (Backlog.Batch batch : backlog.oldest(nextBatches)) {
+        for (Backlog.Batch batch : oldest) {
             try {
                 lines.writeBytes(backlog.linesOf(batch));
             } catch (IOException e) {

@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
 final class Reports implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Reports.class);
     private static final int AT_A_TIME = 4;
+    private static final int MAX_WAITING = 1000;
     private static final long VERSIONS_PER_SECOND = 50_000;
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(10);
 
@@ -98,7 +99,7 @@ final class Reports implements AutoCloseable {
     private void search() throws RequestException {
         long began = System.nanoTime();
         LongPredicate isMine = share.get();
-        List<Due> mine = new ArrayList<>();
+        Survey survey = new Survey();
         String after = "";
         BucketsReply page;
         do {
@@ -108,38 +109,49 @@ final class Reports implements AutoCloseable {
                         && isMine.test(bucket.id().value())) {
                     context.stored().of(bucket).stream()
                             .filter(one -> one.configuration().enabled())
-                            .forEach(one -> mine.add(new Due(bucket, one)));
+                            .forEach(one -> survey.add(new Due(bucket, one)));
                 }
                 after = bucket.qualifiedName();
             }
         } while (page.truncated());
-        long now = clock.millis();
+        survey.keepOldest();
         waiting.clear();
-        mine.stream()
-                .filter(one -> isDue(one, now))
-                .sorted(Comparator.comparingLong(one -> one.inventory().dueMillis()))
-                .forEach(waiting::add);
-        counts.failing.set(
-                mine.stream().filter(one -> one.inventory().failure() != null).count());
-        stopped = stoppedAmong(mine);
-        oldestWantedMillis = mine.stream()
-                .map(Due::inventory)
-                .filter(one -> one.failure() == null)
-                .mapToLong(Inventory::wantedMillis)
-                .min()
-                .orElse(Long.MAX_VALUE);
+        waiting.addAll(survey.due);
+        counts.failing.set(survey.failing);
+        stopped = WorkStop.summary(survey.reasons);
+        oldestWantedMillis = survey.oldestMillis;
         nextSearchNanos = began + Math.max(SHORTEST_PAUSE.toNanos(), PAUSE_FACTOR * (System.nanoTime() - began));
     }
 
-    private static String stoppedAmong(List<Due> all) {
-        TreeMap<String, String> reasons = new TreeMap<>();
-        for (Due one : all) {
-            Inventory.Failure failure = one.inventory().failure();
-            if (failure != null && WorkStop.isReason(failure.message())) {
-                reasons.putIfAbsent(one.bucket().qualifiedName(), failure.message());
+    /** The result of a search. Tenants decide how many inventories there are, so it keeps only the oldest of those that are due. */
+    private final class Survey {
+        final List<Due> due = new ArrayList<>();
+        final TreeMap<String, String> reasons = new TreeMap<>();
+        long failing;
+        long oldestMillis = Long.MAX_VALUE;
+
+        void add(Due found) {
+            Inventory.Failure failure = found.inventory().failure();
+            if (failure == null) {
+                oldestMillis = Math.min(oldestMillis, found.inventory().wantedMillis());
+            } else {
+                failing++;
+                if (WorkStop.isReason(failure.message())) {
+                    reasons.putIfAbsent(found.bucket().qualifiedName(), failure.message());
+                }
+            }
+            if (isDue(found, clock.millis())) {
+                due.add(found);
+            }
+            if (due.size() >= 2 * MAX_WAITING) {
+                keepOldest();
             }
         }
-        return WorkStop.summary(reasons);
+
+        void keepOldest() {
+            due.sort(Comparator.comparingLong(one -> one.inventory().dueMillis()));
+            due.subList(Math.min(MAX_WAITING, due.size()), due.size()).clear();
+        }
     }
 
     /** A restarted gateway need not wait for its own lease. */

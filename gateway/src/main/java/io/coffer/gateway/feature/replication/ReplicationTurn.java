@@ -16,6 +16,7 @@ import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.replica.ReplicationDestination;
+import io.coffer.gateway.access.share.Lease;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.feature.replication.link.ForeignLink;
@@ -80,6 +81,9 @@ final class ReplicationTurn {
 
     /** The number of the last entry whose transfer has started. */
     private long started;
+
+    /** The memory for a whole {@link #WINDOW}, once the turn has needed and got it. */
+    private @Nullable Lease wide;
 
     private int scanning;
     private int retrying;
@@ -160,8 +164,24 @@ final class ReplicationTurn {
                         destination.bucket(),
                         failure);
             }
+        } finally {
+            if (wide != null) {
+                wide.close();
+            }
         }
         save(failure);
+    }
+
+    /** Returns the window, which is wide if there is memory for that. */
+    private int widen() throws RequestException {
+        if (wide == null) {
+            wide = parts.site().tryWindow(bucket, WINDOW);
+        }
+        return window();
+    }
+
+    private int window() {
+        return wide == null ? Site.NARROW_WINDOW : WINDOW;
     }
 
     private void work(Link link, Transfers transfers)
@@ -234,11 +254,13 @@ final class ReplicationTurn {
             endOfPage = () -> {};
             started = page.first() - 1;
         }
-        entries.addAll(page.changes());
+        List<ObjectChange> changes = page.changes();
+        boolean isCut = unsent.size() + changes.size() > Site.NARROW_WINDOW && widen() < WINDOW;
+        changes.stream().limit(isCut ? Site.NARROW_WINDOW : changes.size()).forEach(entries::add);
     }
 
     private void startEntries(Link link, Transfers transfers) {
-        while (!entries.isEmpty() && unsent.size() < WINDOW) {
+        while (!entries.isEmpty() && unsent.size() < window()) {
             ObjectChange change = entries.remove();
             long number = ++started;
             if (change.kind() == ObjectChange.Kind.IN_OTHER_GROUP) {
@@ -303,8 +325,9 @@ final class ReplicationTurn {
         if (scan == null) {
             return;
         }
+        int size = widen();
         List<ObjectVersion> page =
-                parts.site().objects().versions().list(bucket, "", scan.key(), scan.version(), WINDOW).stream()
+                parts.site().objects().versions().list(bucket, "", scan.key(), scan.version(), size).stream()
                         .filter(version -> partition.contains(version.key()))
                         .toList();
         for (ObjectVersion version : page) {
@@ -318,7 +341,7 @@ final class ReplicationTurn {
                         () -> scanning--);
             }
         }
-        ReplicationProgress.Scan next = page.size() < WINDOW
+        ReplicationProgress.Scan next = page.size() < size
                 ? null
                 : new ReplicationProgress.Scan(
                         page.getLast().key(),

@@ -206,7 +206,8 @@ abstract class AdminFixture {
                     (_, _, _) -> {},
                     profiles,
                     remotes,
-                    tiers.classes()),
+                    tiers.classes(),
+                    Shares.standard()),
             new ChangeLogs(metadata, new ClusterMapCache(metadata, clock), buckets),
             (_, _) -> null,
             () -> random);

@@ -2,6 +2,7 @@ package io.coffer.gateway.api.sftp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.suite.Suite;
 import io.coffer.gateway.MemoryGateways;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -124,5 +126,24 @@ class SessionMemoryTest {
             assertThat(held(pools)).isEqualTo(SessionMemory.WINDOW_BYTES);
         }
         assertThat(held(pools)).isZero();
+    }
+
+    @Test
+    void theLastOfTheSessionsThatWouldWaitForEachOtherIsToldAtOnce() throws Exception {
+        // The share has three turns of 8 MiB.
+        SessionMemory.Pools pools = SessionMemory.Pools.of(0);
+        SessionMemory first = new SessionMemory(pools, Party.of(s3.account));
+        SessionMemory second = new SessionMemory(pools, Party.of(s3.account));
+        assertThat(first.changeUploads(16 << 20)).isTrue();
+        assertThat(second.changeUploads(8 << 20)).isTrue();
+        FutureTask<Boolean> grown = new FutureTask<>(() -> first.changeUploads(8 << 20));
+        Thread.ofVirtual().start(grown);
+        await().until(() -> pools.uploads().metrics().value("coffer.admission.waiting") == 1);
+
+        assertThat(second.changeUploads(8 << 20)).isFalse();
+        second.releaseUploads(16 << 20);
+
+        assertThat(grown.get()).isTrue();
+        assertThat(first.changeUploads(8 << 20)).as("beyond the whole share").isFalse();
     }
 }

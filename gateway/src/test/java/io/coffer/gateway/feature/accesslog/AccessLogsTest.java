@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.accesslog;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
@@ -17,6 +18,7 @@ import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.common.suite.Suite;
 import io.coffer.gateway.MemoryGateways;
+import io.coffer.gateway.access.share.Lease;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
@@ -31,6 +33,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -340,6 +343,18 @@ class AccessLogsTest {
         assertThat(ledger.metrics().value("coffer.access.log.dropped", "reason", "full"))
                 .isEqualTo(2);
         assertThat(ledger.diskBytes()).isEqualTo(8192);
+    }
+
+    @Test
+    void longPartsWaitForMemoryAndShortOnesDoNot() throws Exception {
+        LogLedger ledger = new LogLedger(new LogLedger.Room(1 << 20, 0, 0));
+        FutureTask<Lease> second = new FutureTask<>(() -> ledger.awaitSending(100_000));
+        try (Lease _ = ledger.awaitSending(4 << 20)) {
+            Thread shipper = Thread.ofVirtual().start(second);
+            await().pollDelay(Duration.ZERO).until(() -> shipper.getState() == Thread.State.WAITING);
+            assertThat(ledger.awaitSending(1000)).isSameAs(Lease.NONE);
+        }
+        second.get().close();
     }
 
     @Test

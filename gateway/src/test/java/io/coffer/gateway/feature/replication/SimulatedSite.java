@@ -29,6 +29,7 @@ import io.coffer.common.time.ManualTime;
 import io.coffer.gateway.RandomSplits;
 import io.coffer.gateway.access.encryption.CustomerKeyRule;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
+import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.outbound.Outbound;
@@ -145,7 +146,8 @@ final class SimulatedSite implements AutoCloseable {
                 (_, _, _) -> {},
                 SwitchSource.of(() -> Switches.DEFAULT),
                 new Remotes(metadata, new Sealer(new byte[32], new SecureRandom()), Outbound.DEFAULT.tenants()),
-                new Tiers(metadata, maps, _ -> null, () -> random, time).classes());
+                new Tiers(metadata, maps, _ -> null, () -> random, time).classes(),
+                Shares.standard());
         logs = new ChangeLogs(metadata, maps, buckets);
         replications = new Replications(site, logs, (_, _) -> null, () -> random);
         groups.intercept((call, proceed) -> {

@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Refusal;
@@ -16,25 +17,34 @@ import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.replica.SourceEntry;
 import io.coffer.common.time.ManualTime;
+import io.coffer.gateway.access.share.DocumentMemory;
+import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.replication.adopt.Adoption;
 import io.coffer.gateway.feature.replication.adopt.Adoptions;
 import io.coffer.gateway.feature.replication.link.Peer;
+import io.coffer.gateway.feature.replication.link.ReplicaFrame;
+import io.coffer.gateway.feature.replication.link.Site;
 import io.coffer.gateway.feature.replication.transfer.SetAside;
 import io.coffer.gateway.store.remote.RemoteException;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.state.change.BucketLog;
+import io.coffer.proto.metadata.ReplicaMessages;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -124,6 +134,51 @@ class SplitReplicationTest {
         assertThat(status().isCurrent()).isFalse();
         assertThat(turn(child)).containsExactlyInAnyOrder("m", "m", "z");
         assertThat(status().isCurrent()).isTrue();
+    }
+
+    @Test
+    void withoutMemoryForAWideWindowAllVersionsAreStillSent() throws Exception {
+        String[] keys = IntStream.range(0, 2 * Site.NARROW_WINDOW + 1)
+                .mapToObj(i -> "k" + i)
+                .toArray(String[]::new);
+        put(keys);
+        source.replicateTo(List.of(destination), 1);
+        assertThat(turn(PARENT)).containsExactlyInAnyOrder(keys);
+        assertThat(source.site().shares().transferWindows().metrics().value("coffer.request.memory.bytes"))
+                .isZero();
+
+        while (source.site().tryWindow(source.bucket(), 256) != null) {}
+        put(keys);
+        assertThat(turn(PARENT)).as("from the log").containsExactlyInAnyOrder(keys);
+        source.resync(destination);
+        assertThat(turn(PARENT)).as("from a scan").hasSize(2 * keys.length);
+        assertThat(status().isCurrent()).isTrue();
+        assertThat(destination.versions().keySet()).isEqualTo(source.versions().keySet());
+    }
+
+    @Test
+    void theHeadOfAReplicaIsCountedBeforeItIsParsed() throws Exception {
+        assertThat(refusalOfEmptyRuns(900_000)).isEqualTo(RequestError.INVALID_REQUEST);
+        DocumentMemory documents = destination.site().shares().documents();
+        assertThat(documents.metrics().value("coffer.request.memory.bytes")).isZero();
+
+        try (DocumentMemory.Share others =
+                documents.share(Party.of(destination.bucket().owner(), ""))) {
+            others.take((int) (documents.metrics().value("coffer.request.memory.limit.bytes") * 3 / 4) - (1 << 20));
+            assertThat(refusalOfEmptyRuns(100_000)).isEqualTo(RequestError.SLOW_DOWN);
+        }
+    }
+
+    private RequestError refusalOfEmptyRuns(int runs) throws IOException {
+        ReplicaMessages.ReplicaRequest head = ReplicaMessages.ReplicaRequest.newBuilder()
+                .addAllRuns(Collections.nCopies(runs, ReplicaMessages.SealedRun.getDefaultInstance()))
+                .build();
+        byte[] frame = ReplicaFrame.write(head, InputStream.nullInputStream()).readAllBytes();
+        Peer peer = Peer.local(destination.site(), destination.bucket());
+        return catchThrowableOfType(
+                        RequestException.class,
+                        () -> peer.send("k", frame.length, () -> new ByteArrayInputStream(frame)))
+                .error();
     }
 
     @Test

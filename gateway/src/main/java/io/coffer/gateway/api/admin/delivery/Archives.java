@@ -40,14 +40,16 @@ final class Archives {
     private static final int BYTES_PER_ENTRY = 400;
     private static final int BYTES_PER_CHARACTER = 4;
     private static final int BYTES_PER_ARCHIVE = 1 << 20;
-    private static final long MIN_MEMORY = 64L << 20;
-    private static final int PART_OF_HEAP = 8;
+    private static final long MEMORY_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
+    /** The part of that memory that any account can get. */
+    private static final long ASSURED_BYTES = MEMORY_BYTES * 2 / 3;
+
     private static final Set<Integer> SKIPPED_STATUSES = Set.of(403, 404);
 
     private final AdminParts parts;
     private final Callers callers;
-    private final DocumentMemory memory =
-            new DocumentMemory(Math.max(MIN_MEMORY, Runtime.getRuntime().maxMemory() / PART_OF_HEAP));
+    private final DocumentMemory memory = new DocumentMemory(MEMORY_BYTES);
 
     Archives(AdminParts parts, Callers callers) {
         this.parts = parts;
@@ -97,6 +99,7 @@ final class Archives {
         private final String prefix;
         private final DocumentMemory.Share share;
         private long callerCheckedMillis;
+        private long heldBytes;
 
         /** The keys without the prefix. */
         private final Set<String> paths = new LinkedHashSet<>();
@@ -110,7 +113,7 @@ final class Archives {
         }
 
         void collect(Callers.Call call, List<String> names) throws AdminException, RequestException {
-            share.take(BYTES_PER_ARCHIVE);
+            hold(BYTES_PER_ARCHIVE);
             if (names.isEmpty()) {
                 addFolder(prefix);
             }
@@ -143,9 +146,24 @@ final class Archives {
             } while (page.truncated());
         }
 
+        private void hold(int bytes) throws AdminException, RequestException {
+            heldBytes += bytes;
+            try {
+                share.take(bytes);
+            } catch (RequestException e) {
+                if (heldBytes <= ASSURED_BYTES) {
+                    throw e;
+                }
+                throw new AdminException(
+                        409,
+                        "LimitExceeded",
+                        "the names of these objects exceed this gateway's memory for an archive: download subfolders, or use an S3 client");
+            }
+        }
+
         private void add(String path) throws AdminException, RequestException {
             if (paths.add(path)) {
-                share.take(BYTES_PER_ENTRY + BYTES_PER_CHARACTER * path.length());
+                hold(BYTES_PER_ENTRY + BYTES_PER_CHARACTER * path.length());
             }
             if (paths.size() > MAX_OBJECTS) {
                 throw new AdminException(

@@ -10,6 +10,9 @@ import static io.coffer.gateway.api.admin.usage.UsageRequests.choice;
 
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.usage.UsageFilter;
+import io.coffer.gateway.access.share.AnswerMemory;
+import io.coffer.gateway.access.share.Lease;
+import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -18,10 +21,12 @@ import io.coffer.gateway.api.admin.route.Csv;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.usage.UsagePeriod;
 import io.coffer.gateway.feature.usage.UsageReports;
 import io.coffer.gateway.feature.usage.UsageRow;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The routes that read recorded usage. */
@@ -36,16 +41,21 @@ public final class UsageRoutes {
     private final UsageReports reports;
     private final UsageRequests requests;
     private final SubjectCheck subjects;
+    private final AnswerMemory answers;
 
-    private UsageRoutes(UsageReports reports, UsageRequests requests, SubjectCheck subjects) {
+    private UsageRoutes(UsageReports reports, UsageRequests requests, SubjectCheck subjects, AnswerMemory answers) {
+        this.answers = answers;
         this.reports = reports;
         this.requests = requests;
         this.subjects = subjects;
     }
 
     public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
-        UsageRoutes routes =
-                new UsageRoutes(parts.usage(), new UsageRequests(reach, parts.clock()), new SubjectCheck(parts, reach));
+        UsageRoutes routes = new UsageRoutes(
+                parts.usage(),
+                new UsageRequests(reach, parts.clock()),
+                new SubjectCheck(parts, reach),
+                parts.identities().shares().answers());
         return List.of(
                 Route.route(
                                 "GetUsageReport",
@@ -83,10 +93,20 @@ public final class UsageRoutes {
         UsageFilter filter = filter(request);
         UsagePeriod period = requests.period(request);
         Csv table = UsageCsv.emptyReport();
-        for (String after = ""; after != null; ) {
-            Page<UsageRow> page = page(request, filter, period, after, AdminRequest.MAX_LIMIT);
-            UsageCsv.addToReport(table, period, page.items());
-            after = page.next();
+        // Deleted buckets keep their rows, so a customer decides how long its table grows.
+        List<Lease> held = new ArrayList<>();
+        try {
+            for (String after = ""; after != null; ) {
+                Page<UsageRow> page = page(request, filter, period, after, AdminRequest.MAX_LIMIT);
+                int before = table.length();
+                UsageCsv.addToReport(table, period, page.items());
+                if (request.scope() != Scope.CLUSTER) {
+                    held.add(answers.hold(Party.of(request.caller().identity()), table.length() - before));
+                }
+                after = page.next();
+            }
+        } finally {
+            held.forEach(Lease::close);
         }
         return table;
     }

@@ -7,6 +7,7 @@ import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.change.ChangeCursor;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.replica.SourceEntry;
+import io.coffer.gateway.access.share.Lease;
 import io.coffer.gateway.access.work.Need;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.replication.link.ReplicaChecks;
@@ -79,10 +80,13 @@ final class AdoptionTurn {
             boolean more = true;
             while (more) {
                 requireRights();
-                if (pass.copying()) {
-                    more = copyPage(transfers);
-                } else {
-                    learnPage(transfers);
+                try (Lease wide = site.tryWindow(bucket, Query.MAX_PAGE)) {
+                    int size = wide == null ? Site.NARROW_WINDOW : Query.MAX_PAGE;
+                    if (pass.copying()) {
+                        more = copyPage(transfers, size);
+                    } else {
+                        learnPage(transfers, size);
+                    }
                 }
                 if (more) {
                     save(new AdoptionProgress(pass, progress.last(), progress.listed() || pass.copying()), 0);
@@ -151,7 +155,7 @@ final class AdoptionTurn {
         }
     }
 
-    private void learnPage(Transfers transfers)
+    private void learnPage(Transfers transfers, int size)
             throws IOException, RefusedException, RequestException, InterruptedException {
         OldBucket old = OldBucket.of(site, bucket, adoption);
         if (pass.key().isEmpty()
@@ -160,7 +164,7 @@ final class AdoptionTurn {
             throw new RemoteException(
                     "the old bucket has got versioning since the adoption began; abort it and start again");
         }
-        OldListing.Page page = old.list("", "", pass.key(), Query.MAX_PAGE).next();
+        OldListing.Page page = old.list("", "", pass.key(), size).next();
         Map<SourceEntry, Long> seen = old.seen(page.keys());
         for (OldListing.Listed listed :
                 page.keys().stream().flatMap(List::stream).toList()) {
@@ -186,10 +190,9 @@ final class AdoptionTurn {
     }
 
     /** Returns whether there are more pages. */
-    private boolean copyPage(Transfers transfers)
+    private boolean copyPage(Transfers transfers, int size)
             throws IOException, RefusedException, RequestException, InterruptedException {
-        List<ObjectVersion> page =
-                site.objects().versions().list(bucket, "", pass.key(), pass.version(), Query.MAX_PAGE);
+        List<ObjectVersion> page = site.objects().versions().list(bucket, "", pass.key(), pass.version(), size);
         for (ObjectVersion version : page) {
             if (version.provenance().absent()) {
                 transfers.start(version.key(), version.size(), pace -> copy(version, pace));
@@ -199,7 +202,7 @@ final class AdoptionTurn {
         if (!page.isEmpty()) {
             pass = pass.at(true, page.getLast().key(), page.getLast().version().sequence());
         }
-        return page.size() == Query.MAX_PAGE;
+        return page.size() == size;
     }
 
     private Runnable copy(ObjectVersion version, Pace pace) throws IOException, RequestException {

@@ -27,6 +27,9 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 final class OldListing {
     private static final long LAST_MICRO = 999;
 
+    /** The versions of a key are held together, at about a kilobyte each. */
+    private static final long MAX_VERSIONS = Runtime.getRuntime().maxMemory() / 4 / 1024;
+
     private final ForeignBucket old;
     private final boolean versioned;
     private final String prefix;
@@ -80,6 +83,10 @@ final class OldListing {
         for (int size = limit; ; size = Query.MAX_PAGE) {
             List<CommonPrefix> common = versioned ? readVersions(size) : readObjects(size);
             common.forEach(one -> prefixes.add(one.prefix()));
+            if (unfinished.size() > MAX_VERSIONS) {
+                throw new RemoteException("a key of the old bucket has more than " + MAX_VERSIONS
+                        + " versions; delete some there, or give the gateways more memory");
+            }
             TreeMap<String, List<Listed>> keys = new TreeMap<>(KeyOrder::compare);
             unfinished.forEach(one -> keys.computeIfAbsent(one.entry().key(), _ -> new ArrayList<>())
                     .add(one));

@@ -1,7 +1,12 @@
 package io.coffer.gateway.feature.replication.link;
 
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.WireFormat;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.encryption.Seal;
+import io.coffer.gateway.access.share.DocumentMemory;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.object.SealedRun;
@@ -26,6 +31,11 @@ import java.util.zip.CheckedInputStream;
 public record ReplicaFrame(ReplicaRequest head, ObjectBody data) {
     /** A part under a customer's key may have thousands of runs. */
     private static final int MAX_HEAD_BYTES = 2 << 20;
+
+    /** More than the longest real head has. An empty field takes two bytes in a head, and {@link #FIELD_BYTES} of the heap. */
+    private static final int MAX_FIELDS = 200_000;
+
+    private static final int FIELD_BYTES = 64;
 
     static long length(ReplicaRequest head, long dataBytes) {
         return Integer.BYTES + head.getSerializedSize() + dataBytes + Integer.BYTES;
@@ -56,15 +66,23 @@ public record ReplicaFrame(ReplicaRequest head, ObjectBody data) {
         });
     }
 
-    /** The checksum is verified at the end of the data. */
-    static ReplicaFrame read(InputStream body, long length) throws RequestException, IOException {
+    /**
+     * The checksum is verified at the end of the data.
+     *
+     * @param memory counts the head
+     */
+    static ReplicaFrame read(InputStream body, long length, DocumentMemory.Share memory)
+            throws RequestException, IOException {
         CheckedInputStream checked = new CheckedInputStream(body, new CRC32C());
         int headBytes = length < 2 * Integer.BYTES ? -1 : new DataInputStream(checked).readInt();
         long dataBytes = length - 2 * Integer.BYTES - headBytes;
         if (headBytes < 0 || headBytes > MAX_HEAD_BYTES || dataBytes < 0) {
             throw malformed();
         }
-        ReplicaRequest head = Messages.parse(ReplicaRequest.parser(), ByteBuffer.wrap(checked.readNBytes(headBytes)));
+        memory.take(headBytes);
+        byte[] encoded = checked.readNBytes(headBytes);
+        memory.take(FIELD_BYTES * countFields(CodedInputStream.newInstance(encoded), ReplicaRequest.getDescriptor()));
+        ReplicaRequest head = Messages.parse(ReplicaRequest.parser(), ByteBuffer.wrap(encoded));
         return new ReplicaFrame(head, new StreamBody(checked, dataBytes, () -> {
             if (new DataInputStream(body).readInt()
                             != (int) checked.getChecksum().getValue()
@@ -72,6 +90,32 @@ public record ReplicaFrame(ReplicaRequest head, ObjectBody data) {
                 throw new RequestException(RequestError.BAD_DIGEST, "The replica was damaged on its way.");
             }
         }));
+    }
+
+    /** Counts the fields of a message and of all messages within it, without keeping any. */
+    private static int countFields(CodedInputStream in, Descriptor type) throws RequestException {
+        int count = 0;
+        try {
+            for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+                FieldDescriptor field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
+                int wire = WireFormat.getTagWireType(tag);
+                if (field != null
+                        && field.getType() == FieldDescriptor.Type.MESSAGE
+                        && wire == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
+                    int outer = in.pushLimit(in.readRawVarint32());
+                    count += countFields(in, field.getMessageType());
+                    in.popLimit(outer);
+                } else if (wire == WireFormat.WIRETYPE_START_GROUP || !in.skipField(tag)) {
+                    throw malformed();
+                }
+                if (++count > MAX_FIELDS) {
+                    throw malformed();
+                }
+            }
+        } catch (IOException e) {
+            throw malformed();
+        }
+        return count;
     }
 
     static RequestException malformed() {

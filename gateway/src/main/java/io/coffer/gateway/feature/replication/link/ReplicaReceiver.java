@@ -16,6 +16,10 @@ import io.coffer.common.metadata.upload.Upload;
 import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.access.share.DocumentMemory;
+import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.access.share.RequestPlaces;
+import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.switches.Switches;
@@ -48,11 +52,11 @@ public record ReplicaReceiver(Site site) {
      */
     public byte[] receive(Bucket bucket, String key, InputStream body, long length, @Nullable Request sender)
             throws RequestException, IOException {
-        try {
+        try (DocumentMemory.Share memory = site.shares().documents().share(partyOf(bucket, sender))) {
             ReplicaFrame frame;
             ObjectVersion given;
             try {
-                frame = ReplicaFrame.read(body, length);
+                frame = ReplicaFrame.read(body, length, memory);
                 given = ObjectVersion.fromMessage(frame.head().getVersion());
             } catch (IllegalArgumentException e) {
                 throw ReplicaFrame.malformed();
@@ -69,6 +73,13 @@ public record ReplicaReceiver(Site site) {
             }
             throw e;
         }
+    }
+
+    private Party partyOf(Bucket bucket, @Nullable Request sender) throws RequestException {
+        RequestPlaces.Owners owners = site.shares().owners();
+        return sender == null
+                ? Party.of(bucket.owner(), owners.tenantOf(bucket.owner()))
+                : owners.partyOf(sender.identity(), bucket);
     }
 
     /** Returns the version as this bucket is to have it. */
@@ -179,6 +190,14 @@ public record ReplicaReceiver(Site site) {
                     .require(
                             new AccessQuestion(sender, Set.of("s3:ListBucketVersions"), sender.target(), bucket, null));
         }
+        try (Turns.Turn _ = site.shares().listings().enter(partyOf(bucket, sender))) {
+            return describePage(bucket, question, limit, sender, answer);
+        }
+    }
+
+    private byte[] describePage(
+            Bucket bucket, ReplicaQuestion question, int limit, @Nullable Request sender, ReplicaBucket.Builder answer)
+            throws RequestException {
         List<ObjectVersion> page = site.objects()
                 .versions()
                 .list(bucket, "", question.getAfterKey(), Math.max(0, question.getAfterVersion()), limit);

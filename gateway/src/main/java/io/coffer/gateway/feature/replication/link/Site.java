@@ -4,6 +4,9 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.share.Lease;
+import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.access.work.WorkRights;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.SwitchSource;
@@ -12,6 +15,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.remote.Remotes;
 import io.coffer.gateway.store.tier.ClassCatalog;
+import org.jspecify.annotations.Nullable;
 
 /** The parts of this cluster that links and the receiver of replicas use. */
 public record Site(
@@ -24,7 +28,20 @@ public record Site(
         WorkRights rights,
         SwitchSource switches,
         Remotes remotes,
-        ClassCatalog classes) {
+        ClassCatalog classes,
+        Shares shares) {
+    /** So many versions may be under way without {@link #tryWindow}. */
+    public static final int NARROW_WINDOW = 16;
+
+    /** About the heap of a version with a long key, and of its waiting thread. */
+    private static final int VERSION_BYTES = 4 << 10;
+
+    /** Takes the memory for so many versions under way. Returns null if the bucket's tenant has its share. */
+    public @Nullable Lease tryWindow(Bucket bucket, int versions) throws RequestException {
+        Party party = Party.of(bucket.owner(), shares.owners().tenantOf(bucket.owner()));
+        return shares.transferWindows().tryHold(party, (long) versions * VERSION_BYTES);
+    }
+
     public DestinationOwners owners() {
         return new DestinationOwners(this);
     }
