@@ -96,6 +96,9 @@ class SharedRemoteIT {
                     .contains("not free for this account");
             put(first, firsts, "key", "late");
             awaitState(store, firsts, "interrupted");
+            assertThat(admin(store, "GET", "buckets/" + firsts + "/replication", Map.of())
+                            .toString())
+                    .contains("Not permitted: the bucket there is not free");
             assertThat(text(site, copy, "key")).isEqualTo("true");
         }
     }

@@ -12,6 +12,7 @@ import io.coffer.gateway.access.work.Author;
 import io.coffer.gateway.access.work.Need;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.error.WorkStop;
+import io.coffer.gateway.feature.replication.link.DestinationOwners;
 import io.coffer.gateway.feature.replication.link.Link;
 import io.coffer.gateway.feature.replication.link.ReplicaChecks;
 import io.coffer.gateway.feature.replication.link.Site;
@@ -44,6 +45,10 @@ record ReplicationRights(
 
     /** Throws a {@link WorkStop} unless some rule may send a version whose key and tags no policy names. */
     void requireAny() throws RequestException {
+        if (DestinationOwners.isOwnable(destination.bucket())
+                && destination.kind() != ReplicationDestination.Kind.WRITE_BACK) {
+            site.owners().requireStillOpen(bucket.owner(), destination.bucket());
+        }
         List<String> keys = destination.rules().stream()
                 .filter(ReplicationRule::enabled)
                 .map(rule -> Objects.requireNonNullElse(rule.filter().prefix(), "") + Need.ANY_NAME)

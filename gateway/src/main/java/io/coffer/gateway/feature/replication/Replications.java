@@ -360,9 +360,10 @@ public final class Replications implements Measured {
     public Comparison verify(
             Bucket bucket, ReplicationDestination destination, Comparison.Position from, boolean content)
             throws IOException, RequestException {
+        Link link = Link.to(site, bucket, destination);
         ReplicationRights.of(site, bucket, destination).requireAny();
         Comparison comparison = new Comparison(site, bucket, destination, from, content);
-        Link.to(site, bucket, destination).compare(comparison);
+        link.compare(comparison);
         return comparison;
     }
 

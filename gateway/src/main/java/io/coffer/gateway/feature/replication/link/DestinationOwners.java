@@ -13,6 +13,7 @@ import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.error.WorkStop;
 import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.remote.Remote;
 import io.coffer.gateway.store.remote.RemoteClaim;
@@ -36,9 +37,26 @@ public record DestinationOwners(Site site) {
 
     /** Throws if the bucket of a remote belongs to other accounts or to a tier. */
     public void requireOpen(AccountId account, RemoteBucket place) throws RemoteException, RequestException {
-        List<String> owners = claims().ownersOf(place);
-        if ((!owners.isEmpty() && !owners.contains(account.value())) || (isOfTier(place) && !isRoot(account))) {
+        if (!isOpen(account, place)) {
             throw taken();
+        }
+    }
+
+    private boolean isOpen(AccountId account, RemoteBucket place) throws RequestException {
+        List<String> owners = claims().ownersOf(place);
+        return (owners.isEmpty() || owners.contains(account.value())) && (!isOfTier(place) || isRoot(account));
+    }
+
+    /** Throws a {@link WorkStop} if an operator has withdrawn the remote or its bucket from an account. */
+    public void requireStillOpen(AccountId account, RemoteBucket place) throws RequestException {
+        if (site.remotes()
+                .find(place.remote())
+                .filter(remote -> !remote.isOpenTo(account))
+                .isPresent()) {
+            throw WorkStop.because("there is no remote '" + place.remote() + "' for the bucket's account");
+        }
+        if (!isOpen(account, place)) {
+            throw WorkStop.because(String.valueOf(taken().getMessage()));
         }
     }
 
