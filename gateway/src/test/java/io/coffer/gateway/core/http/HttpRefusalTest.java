@@ -3,6 +3,10 @@ package io.coffer.gateway.core.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.UncheckedIOException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -245,8 +249,7 @@ class HttpRefusalTest {
                 .withHead(new HttpLimits.Head(1000, 2000, 10, Duration.ofSeconds(1)));
         try (RunningServer server = RunningServer.of(
                         limits,
-                        exchange -> Handlers.respond(
-                                exchange, 200, exchange.head().target().equals("/long") ? text : ""));
+                        exchange -> respondAtOnce(exchange, exchange.head().target().equals("/long") ? text : ""));
                 RawClient slow = server.connect().send("GET /long HTTP/1.1\r\nHost: x\r\n\r\n");
                 RawClient idle = server.connect().send(NEXT)) {
             HttpCounters counters = server.server().counters();
@@ -265,6 +268,16 @@ class HttpRefusalTest {
                 assertThat(slow.read().body().length).isEqualTo(text.length());
                 assertThat(idle.atEnd()).isTrue();
             }
+        }
+    }
+
+    /** The handler ends before the client has taken the answer. */
+    private static void respondAtOnce(Exchange exchange, String text) {
+        try (ResponseSink out = exchange.begin(new ResponseHead(200, Headers.EMPTY), text.length())) {
+            out.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.ISO_8859_1)));
+            out.finish();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
