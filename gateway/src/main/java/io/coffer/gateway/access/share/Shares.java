@@ -18,6 +18,7 @@ import java.time.Duration;
  * @param decisions slices of the costly decisions about S3 requests. A request holds its place while it rests, and not while it works
  * @param listings whose pages are being read and written as documents. The turn ends before the answer is sent
  * @param webhooks the deliveries of buckets to the event targets of accounts; each has a page of events and up to eight connections
+ * @param replications of one partition to one destination; each has a short page of versions under way
  * @param answers long documents of all protocols that clients have not taken yet
  * @param transferWindows the long pages of versions that replications and adoptions have under way. Without this memory they take short ones
  * @param documents of S3 requests
@@ -36,6 +37,7 @@ public record Shares(
         Turns decisions,
         Turns listings,
         Turns webhooks,
+        Turns replications,
         PolicyMemory policies,
         AnswerMemory answers,
         SharedBytes transferWindows,
@@ -72,6 +74,8 @@ public record Shares(
     /** A third of these is more than one target takes, so a silent webhook does not stop the others of its tenant. */
     private static final int WEBHOOKS = (int) Math.max(24, MemoryBudget.PROCESS.buffers(96));
 
+    private static final int REPLICATIONS = (int) Math.max(64, MemoryBudget.PROCESS.buffers(512));
+
     /** A smaller heap has room for only one hash of a password at a time. */
     private static final long HEAP_FOR_TWO_HASHES = 384L << 20;
 
@@ -94,6 +98,7 @@ public record Shares(
                 new Turns("costly decisions", new Turns.Limits(2, 1, WAITING_REQUESTS, INNER_PATIENCE)),
                 new Turns("listings", new Turns.Limits(LISTINGS, LISTINGS / 2, WAITING, PATIENCE)),
                 new Turns("deliveries to webhooks", new Turns.Limits(WEBHOOKS, WEBHOOKS / 3, WAITING, PATIENCE)),
+                new Turns("replications", new Turns.Limits(REPLICATIONS, REPLICATIONS / 2, WAITING, PATIENCE)),
                 PolicyMemory.ofHeap(),
                 AnswerMemory.ofHeap(),
                 new SharedBytes("memory for transfers", heap / WINDOWS_PART_OF_HEAP),
@@ -121,6 +126,7 @@ public record Shares(
         metrics.include(decisions, "queue", "decisions");
         metrics.include(listings, "queue", "listings");
         metrics.include(webhooks, "queue", "webhooks");
+        metrics.include(replications, "queue", "replications");
         metrics.include(answers, "use", "answers");
         metrics.include(transferWindows, "use", "transfer_windows");
         metrics.include(policies, "use", "policies");

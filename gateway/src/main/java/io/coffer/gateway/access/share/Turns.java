@@ -220,7 +220,7 @@ public final class Turns implements Measured {
         return all.running;
     }
 
-    private synchronized int waiting() {
+    public synchronized int waiting() {
         return all.waiting;
     }
 

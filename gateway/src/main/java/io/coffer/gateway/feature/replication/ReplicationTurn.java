@@ -17,6 +17,7 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.gateway.access.share.Lease;
+import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.feature.replication.link.ForeignLink;
@@ -48,7 +49,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the outstanding versions of one partition to one destination, for as long as there are any. They come from the change log, from a scan, and from
+ * Sends the outstanding versions of one partition to one destination, for as long as there are any and no other replication waits for a slot.
+ * They come from the change log, from a scan, and from
  * the versions that were set aside. The cursor passes an entry only after its receipt or its failure is stored. Used once.
  */
 final class ReplicationTurn {
@@ -128,6 +130,16 @@ final class ReplicationTurn {
     }
 
     static void take(Parts parts, Turn turn) throws RefusedException, RequestException, InterruptedException {
+        Bucket bucket =
+                parts.site().subscriptions().buckets().find(turn.bucket()).orElse(null);
+        try (Turns.Turn _ = bucket == null ? null : parts.site().awaitReplication(bucket)) {
+            takeInSlot(parts, turn);
+        }
+    }
+
+    /** The bucket may have changed during the wait. */
+    private static void takeInSlot(Parts parts, Turn turn)
+            throws RefusedException, RequestException, InterruptedException {
         Subscriptions subscriptions = parts.site().subscriptions();
         Bucket bucket = subscriptions.buckets().find(turn.bucket()).orElse(null);
         Subscription subscription = bucket == null
@@ -189,15 +201,18 @@ final class ReplicationTurn {
         long saved = System.nanoTime();
         long renewed = saved;
         long polled = saved - POLL.toNanos();
+        boolean givesWay = false;
         while (true) {
-            if (entries.isEmpty() && (transfers.isEmpty() || System.nanoTime() - polled >= POLL.toNanos())) {
-                polled = System.nanoTime();
-                read();
+            if (!givesWay) {
+                if (entries.isEmpty() && (transfers.isEmpty() || System.nanoTime() - polled >= POLL.toNanos())) {
+                    polled = System.nanoTime();
+                    read();
+                }
+                startEntries(link, transfers);
+                startRetries(link, transfers);
+                startScan(link, transfers);
             }
-            startEntries(link, transfers);
-            startRetries(link, transfers);
-            startScan(link, transfers);
-            if (transfers.isEmpty() && entries.isEmpty() && progress.scan() == null) {
+            if (transfers.isEmpty() && (givesWay || (entries.isEmpty() && progress.scan() == null))) {
                 return;
             }
             transfers.await(transfers.isEmpty() ? Duration.ZERO : POLL);
@@ -211,6 +226,7 @@ final class ReplicationTurn {
                 if (!isStillWanted()) {
                     return;
                 }
+                givesWay = parts.site().shares().replications().waiting() > 0;
             }
         }
     }

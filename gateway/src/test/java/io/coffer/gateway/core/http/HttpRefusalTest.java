@@ -3,10 +3,10 @@ package io.coffer.gateway.core.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.UncheckedIOException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -249,7 +249,8 @@ class HttpRefusalTest {
                 .withHead(new HttpLimits.Head(1000, 2000, 10, Duration.ofSeconds(1)));
         try (RunningServer server = RunningServer.of(
                         limits,
-                        exchange -> respondAtOnce(exchange, exchange.head().target().equals("/long") ? text : ""));
+                        exchange ->
+                                respondAtOnce(exchange, exchange.head().target().equals("/long") ? text : ""));
                 RawClient slow = server.connect().send("GET /long HTTP/1.1\r\nHost: x\r\n\r\n");
                 RawClient idle = server.connect().send(NEXT)) {
             HttpCounters counters = server.server().counters();

@@ -7,6 +7,7 @@ import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.share.Lease;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.access.work.WorkRights;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.SwitchSource;
@@ -38,8 +39,16 @@ public record Site(
 
     /** Takes the memory for so many versions under way. Returns null if the bucket's tenant has its share. */
     public @Nullable Lease tryWindow(Bucket bucket, int versions) throws RequestException {
-        Party party = Party.of(bucket.owner(), shares.owners().tenantOf(bucket.owner()));
-        return shares.transferWindows().tryHold(party, (long) versions * VERSION_BYTES);
+        return shares.transferWindows().tryHold(partyOf(bucket), (long) versions * VERSION_BYTES);
+    }
+
+    /** Tenants decide how many replications there are. One that is refused here is found again by a later poll. */
+    public Turns.Turn awaitReplication(Bucket bucket) throws RequestException {
+        return shares.replications().enter(partyOf(bucket));
+    }
+
+    private Party partyOf(Bucket bucket) throws RequestException {
+        return Party.of(bucket.owner(), shares.owners().tenantOf(bucket.owner()));
     }
 
     public DestinationOwners owners() {
