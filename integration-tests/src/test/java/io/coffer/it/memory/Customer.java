@@ -14,10 +14,15 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.session.ClientSession;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.iam.IamClient;
+import software.amazon.awssdk.services.iam.model.AccessKey;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The account of a new tenant with one bucket, and its ways into the store. */
@@ -74,6 +79,34 @@ final class Customer implements AutoCloseable {
             for (Future<Object> put : threads.invokeAll(puts)) {
                 put.get();
             }
+        }
+    }
+
+    /** A user who may read the bucket through ten policies of nearly the greatest length. The caller closes it. */
+    Store newUserWithLongPolicies(String name) {
+        try (IamClient iam = IamClient.builder()
+                .endpointOverride(store.endpoint())
+                .region(Region.US_EAST_1)
+                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .credentialsProvider(store.credentials())
+                .build()) {
+            iam.createUser(user -> user.userName(name));
+            for (int i = 0; i < 10; i++) {
+                String id = name + "-" + i;
+                String others = IntStream.range(0, 650)
+                        .mapToObj(n -> ",'arn:aws:s3:::*%s/%d*'".formatted(id, n))
+                        .collect(Collectors.joining());
+                String document =
+                        "{'Version':'2012-10-17','Statement':[{'Effect':'Allow','Action':'s3:GetObject','Resource':['arn:aws:s3:::%s/*'%s]}]}"
+                                .formatted(bucket, others)
+                                .replace('\'', '"');
+                String arn = iam.createPolicy(policy -> policy.policyName(id).policyDocument(document))
+                        .policy()
+                        .arn();
+                iam.attachUserPolicy(user -> user.userName(name).policyArn(arn));
+            }
+            AccessKey key = iam.createAccessKey(user -> user.userName(name)).accessKey();
+            return new Store(store.endpoint(), store.adminEndpoint(), key.accessKeyId(), key.secretAccessKey());
         }
     }
 

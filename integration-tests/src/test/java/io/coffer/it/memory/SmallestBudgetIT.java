@@ -60,6 +60,8 @@ class SmallestBudgetIT {
     private static final int UNREAD_LISTINGS = 100;
     private static final int WATCHES = 32;
     private static final int WEBHOOKS = 16;
+    private static final int USERS = 12;
+    private static final int ARCHIVES = 24;
     private static final int HANDLES = 64;
 
     /** With their three connections, they leave the other tenant a few of the 36 places. */
@@ -70,6 +72,7 @@ class SmallestBudgetIT {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CompletableFuture<Void> released = new CompletableFuture<>();
 
+    private final List<Store> users = new ArrayList<>();
     private StoreProcess process;
     private Store root;
     private Customer greedy;
@@ -106,6 +109,7 @@ class SmallestBudgetIT {
         released.complete(null);
         ssh.stop();
         List.of(greedy, modest).forEach(Customer::close);
+        users.forEach(Store::close);
         root.close();
         process.close();
         threads.shutdownNow();
@@ -126,6 +130,12 @@ class SmallestBudgetIT {
             List<ClientSession> connections = holdSftpHandles();
             holdUnread(WATCHES, () -> greedy.s3("GET", "?events=s3%3AObjectCreated%3A%2A"));
             notifySilentWebhooks(silent.getLocalPort());
+            for (Store user : users) {
+                holdUnread(1, () -> user.request("GET", "/" + greedy.bucket + "/large"));
+            }
+            assertThat(metric("coffer_request_memory_refused_total", "policies"))
+                    .isPositive();
+            holdUnread(ARCHIVES, () -> greedy.store.admin("GET", "/v1/buckets/" + greedy.bucket + "/archive"));
             holdUnread(UNREAD_LISTINGS, () -> greedy.s3("GET", "?list-type=2&prefix=long"));
             assertThat(metric("coffer_request_memory_refused_total", "answers")).isPositive();
             List<Future<?>> floods = new ArrayList<>();
@@ -145,7 +155,8 @@ class SmallestBudgetIT {
             for (ClientSession connection : connections) {
                 connection.close();
             }
-            await().untilAsserted(() -> assertThat(List.of("answers", "documents", "call_bodies", "sftp_buffers"))
+            await().untilAsserted(() -> assertThat(
+                            List.of("answers", "policies", "documents", "call_bodies", "sftp_buffers"))
                     .allSatisfy(pool -> assertThat(metric("coffer_request_memory_bytes", pool))
                             .as(pool)
                             .isZero()));
@@ -195,6 +206,12 @@ class SmallestBudgetIT {
                 .putBucketWebsite(put -> put.bucket(greedy.bucket)
                         .websiteConfiguration(site -> site.indexDocument(index -> index.suffix("index.html"))));
         Customer.admin(root, "PUT", "buckets/" + greedy.bucket + "/policy/public", "");
+        expect(200, greedy.s3("PUT", "/large").body(new byte[20 << 20]));
+        Customer.admin(
+                root, "PATCH", "buckets/" + greedy.bucket + "/profile", "{'switches':{'s3.compression':'zstd'}}");
+        for (int i = 0; i < USERS; i++) {
+            users.add(greedy.newUserWithLongPolicies("u" + i));
+        }
     }
 
     private List<Load> loads() {
@@ -219,6 +236,15 @@ class SmallestBudgetIT {
                 "Action=GetCallerIdentity&Version=2011-06-15&" + joined(1900, "&", i -> "p" + i + "=v"), "", 256 << 10);
         return List.of(
                 new Load("an upload", 200, () -> greedy.s3("PUT", "/upload").body(file)),
+                new Load(
+                        "a compressed upload",
+                        200,
+                        () -> greedy.s3("PUT", "/text").body(names)),
+                new Load("a compressed download", 200, () -> greedy.s3("GET", "/text")),
+                new Load(
+                        "the console",
+                        200,
+                        () -> greedy.store.admin("GET", "/").anonymous().header("Accept", "text/html")),
                 new Load("a listing of versions", 200, () -> greedy.s3("GET", "?versions=")),
                 new Load(
                         "DeleteObjects",

@@ -1,5 +1,6 @@
 package io.coffer.gateway.core.cache;
 
+import io.coffer.common.unit.MemoryBudget;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.time.InstantSource;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Recent<K, V extends @Nullable Object> {
     public static final long MAX_AGE_MILLIS = 1000;
 
-    private static final long MAX_BYTES = 16L << 20;
+    private static final long MAX_BYTES = MemoryBudget.PROCESS.atMost(16L << 20);
     private static final int SMALL_ENTRY_BYTES = 200;
 
     private final InstantSource clock;
