@@ -217,7 +217,7 @@ final class Draft implements AutoCloseable {
         return end(part) <= kept && !written.overlaps(Parts.start(part), end(part));
     }
 
-    /** Fetches the bytes of a range that only the base has. */
+    /** Fetches the bytes of a range that only the base has. They do not count as written, so a later read of them still needs the permission. */
     private void fill(Version base, long start, long end) throws IOException {
         for (Ranges.Range gap : written.gaps(start, Math.min(end, kept))) {
             for (long at = gap.start(); at < gap.end(); at += COPY_BYTES) {
@@ -225,7 +225,6 @@ final class Draft implements AutoCloseable {
                 blocks.read(base, at, bytes);
                 spool.write(at, bytes.flip());
             }
-            written.add(gap.start(), gap.end());
         }
     }
 

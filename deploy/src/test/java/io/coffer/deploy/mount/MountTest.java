@@ -259,6 +259,23 @@ final class MountTest {
     }
 
     @Test
+    void theStoredBytesOfAFileAreAuthorisedAgainAfterAFailedCommit() throws IOException {
+        m.put("file", "a secret");
+        Node file = m.contents.open(m.find("file"), true).file();
+        m.write(file, 0, "A");
+        m.failing = PutObjectRequest.class::isInstance;
+        refused(Reason.FAILED, () -> m.contents.commit(file));
+
+        m.failing = _ -> true;
+        m.pass(Tree.CACHE_LIFE);
+        refused(Reason.FAILED, () -> m.read(file));
+
+        m.failing = _ -> false;
+        m.contents.commit(file);
+        assertThat(m.get("file")).isEqualTo("A secret");
+    }
+
+    @Test
     void aFailedPartFailsALaterWriteAndIsSentAgainByTheCommit() throws IOException {
         byte[] bytes = noise(PART + 1);
         Node file = create(m.top, "large");

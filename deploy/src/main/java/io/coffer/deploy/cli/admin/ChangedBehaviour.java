@@ -46,19 +46,7 @@ final class ChangedBehaviour {
         if (clusterVersion == KnownVersions.DISK_FAULTS) {
             changes.ofLockedVersions(check.path("stoppingRules"));
             changes.ofRemotesAndMetrics(check.has("stoppingRules"));
-        }
-        if (clusterVersion == KnownVersions.DISK_FAULTS) {
-            changes.addNamed(
-                    "0.4.0",
-                    changes
-                            .names(
-                                    "bucket",
-                                    one -> !one.path("destination").asString("").startsWith(RemoteBucket.PAIR + "/"),
-                                    "replication")
-                            .stream()
-                            .distinct()
-                            .toList(),
-                    "the replication of the buckets %s waits while a bucket policy, the access mode or a suspension forbids it. Run 'coffer admin replication status' after the upgrade");
+            changes.ofReplications();
         }
         if (clusterVersion < KnownVersions.EVENT_HOLDS && changes.isCluster()) {
             changes.add(
@@ -161,6 +149,20 @@ final class ChangedBehaviour {
                     "new stores name no customers at /metrics, but this one still names those with quotas or rate limits to everybody."
                             + " List your monitoring hosts in admin.console.metrics-from, unless you have done so");
         }
+    }
+
+    private void ofReplications() throws AdminFailure {
+        addNamed(
+                "0.4.0",
+                names("bucket", one -> !isOfPair(one), "replication").stream()
+                        .distinct()
+                        .toList(),
+                "the replication of the buckets %s waits while a bucket policy, the access mode or a suspension forbids it."
+                        + " Run 'coffer admin replication status' after the upgrade");
+    }
+
+    private static boolean isOfPair(JsonNode replication) {
+        return replication.path("destination").asString("").startsWith(RemoteBucket.PAIR + "/");
     }
 
     private static boolean isShared(JsonNode remote) {

@@ -36,6 +36,11 @@ public final class RequestPlaces implements Measured {
     public interface Owners {
         String tenantOf(AccountId owner) throws RequestException;
 
+        /** The party for which the background work of an account counts. */
+        default Party partyOf(AccountId owner) throws RequestException {
+            return Party.of(owner, tenantOf(owner));
+        }
+
         /** An anonymous request counts for the tenant of its bucket. */
         default Party partyOf(Identity sender, @Nullable Bucket bucket) throws RequestException {
             return bucket == null || sender instanceof Identity.Signed

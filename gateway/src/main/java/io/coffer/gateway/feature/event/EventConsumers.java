@@ -5,7 +5,6 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.change.ChangeLogsReply;
-import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.core.error.RequestException;
@@ -55,7 +54,7 @@ final class EventConsumers implements ChangeDispatcher.Consumers {
 
     /** Tenants decide how many webhooks there are. A turn that is refused here is found again by a later poll. */
     private Turns.Turn awaitShare(AccountId owner) throws RequestException {
-        return shares.webhooks().enter(Party.of(owner, shares.owners().tenantOf(owner)));
+        return shares.webhooks().enter(shares.owners().partyOf(owner));
     }
 
     @Override

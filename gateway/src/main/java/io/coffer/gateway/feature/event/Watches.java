@@ -165,7 +165,7 @@ public final class Watches {
             Function<ObjectChange, String> lines,
             Function<Bucket, List<Need>> needs)
             throws RefusedException, RequestException {
-        Party party = Party.of(bucket.owner(), shares.owners().tenantOf(bucket.owner()));
+        Party party = shares.owners().partyOf(bucket.owner());
         try (Turns.Turn _ = shares.listings().enter(party)) {
             ChangesPage page = read(bucket, consumer, group, after);
             if (page == null) {

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The text of {@code /metrics}, which needs no sign-in. It has the series that name customers only if the configuration limits its readers, or if an
@@ -29,8 +30,8 @@ public final class PublicMetrics {
     private final boolean limited;
     private final NamedValue<String, RequestException> mark;
 
-    /** False until the first survey, because a scrape must not wait for the metadata. */
-    private volatile boolean open;
+    /** Null until the store's mark has been read. */
+    private volatile @Nullable Boolean open;
 
     /**
      * @param all in Prometheus' text format
@@ -44,19 +45,38 @@ public final class PublicMetrics {
 
     public String text() {
         String text = all.get();
-        if (limited || open) {
+        if (limited || !namesCustomers(text) || isOpen()) {
             return text;
         }
-        String rest = text.lines()
+        return text.lines()
                 .filter(NAMES_CUSTOMER.negate())
                 .map(line -> line + '\n')
-                .collect(Collectors.joining());
-        return rest.length() < text.length() ? WITHHELD + rest : rest;
+                .collect(Collectors.joining("", WITHHELD, ""));
+    }
+
+    private static boolean namesCustomers(String text) {
+        return text.lines().anyMatch(NAMES_CUSTOMER);
+    }
+
+    /** A scrape asks the metadata only before the first survey, and only after they have told this gateway of a customer. */
+    private boolean isOpen() {
+        Boolean known = open;
+        try {
+            return known != null ? known : readMark();
+        } catch (RequestException e) {
+            open = false;
+            return false;
+        }
+    }
+
+    private boolean readMark() throws RequestException {
+        boolean unmarked = !limited && mark.read().revision() == 0;
+        open = unmarked;
+        return unmarked;
     }
 
     /** Reads the store's mark, and returns whether everybody can read the name of a customer now. */
     public boolean survey() throws RequestException {
-        open = !limited && mark.read().revision() == 0;
-        return open && all.get().lines().anyMatch(NAMES_CUSTOMER);
+        return readMark() && namesCustomers(all.get());
     }
 }

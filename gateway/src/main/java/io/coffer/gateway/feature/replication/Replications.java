@@ -90,7 +90,15 @@ public final class Replications implements Measured {
     /** Replaces the whole configuration, except for the rule of a pair, and makes the sender its author. Unlike {@link #set}, which is for operators, it takes no used bucket of a shared remote. */
     public void replace(Bucket bucket, String role, Map<RemoteBucket, List<ReplicationRule>> rules, Request sender)
             throws RequestException {
-        change(bucket, role, Author.of(sender, site.metadata()), rules, to -> !to.isPaired(), false);
+        Author author = Author.of(sender, site.metadata());
+        if (author == null) {
+            List<ReplicationDestination> present =
+                    of(site.metadata().again(bucket)).configured();
+            for (Map.Entry<RemoteBucket, List<ReplicationRule>> one : rules.entrySet()) {
+                ReplicationRights.refuseFormOfOperator(one.getKey(), one.getValue(), present);
+            }
+        }
+        change(bucket, role, author, rules, to -> !to.isPaired(), false);
     }
 
     /**

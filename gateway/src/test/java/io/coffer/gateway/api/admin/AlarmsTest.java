@@ -346,12 +346,16 @@ final class AlarmsTest extends AdminFixture {
                 .contains("admin.console.metrics-from");
         PublicMetrics limited = new PublicMetrics(metadata, () -> scraped, true);
         assertThat(limited.survey()).isFalse();
+        assertThat(new PublicMetrics(metadata, () -> scraped, false).text())
+                .as("before the first survey")
+                .isEqualTo(scraped);
 
         NamedValue.ofText(metadata, ValueNames.PRIVATE_METRICS).replace(0, "true");
 
         expect();
         assertThat(unsigned("GET", "/metrics").text()).matches("# .* withheld.*metrics-from.*\ncoffer_up 1\n");
         assertThat(limited.text()).isEqualTo(scraped);
+        assertThat(new PublicMetrics(metadata, () -> scraped, false).text()).doesNotContain("campus");
     }
 
     @Test

@@ -238,6 +238,28 @@ class ReplicationRightsTest {
     }
 
     @Test
+    void aCustomerCanSendBackAnOperatorsRuleButCannotWidenOrImitateIt() throws Exception {
+        replications.set(
+                store.metadata.bucket("source"),
+                new RemoteBucket("", "copy"),
+                List.of(ReplicationRule.ofAll("copy", "reports/")));
+        String rule = owner.ok("GET", "/source?replication", "").text();
+        owner.ok("PUT", "/source?replication", rule);
+        assertThat(owner.send("PUT", "/source?replication", rule.replace("reports/", "r"))
+                        .text())
+                .contains("reserved for an operator");
+        owner.ok("DELETE", "/source?replication", "");
+        assertThat(owner.send("PUT", "/source?replication", rule).text()).contains("reserved for an operator");
+
+        store.finishUpgrade();
+        owner.ok("PUT", "/source?replication", rule);
+        owner.ok("PUT", "/source/reports/1", "x");
+        store.set("source", Switch.ACCESS_MODE, Choices.AccessMode.WRITE_ONLY);
+        takeTurn();
+        assertThat(copies()).isEmpty();
+    }
+
+    @Test
     void aVersionUnderAKeyWaitsWhileItsAuthorMayNotDecrypt() throws Exception {
         store.finishUpgrade();
         String criteria = "<SourceSelectionCriteria><SseKmsEncryptedObjects><Status>Enabled</Status>"

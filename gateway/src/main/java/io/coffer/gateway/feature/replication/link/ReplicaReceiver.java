@@ -77,9 +77,7 @@ public record ReplicaReceiver(Site site) {
 
     private Party partyOf(Bucket bucket, @Nullable Request sender) throws RequestException {
         RequestPlaces.Owners owners = site.shares().owners();
-        return sender == null
-                ? Party.of(bucket.owner(), owners.tenantOf(bucket.owner()))
-                : owners.partyOf(sender.identity(), bucket);
+        return sender == null ? owners.partyOf(bucket.owner()) : owners.partyOf(sender.identity(), bucket);
     }
 
     /** Returns the version as this bucket is to have it. */

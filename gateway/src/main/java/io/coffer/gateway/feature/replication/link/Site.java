@@ -48,7 +48,7 @@ public record Site(
     }
 
     private Party partyOf(Bucket bucket) throws RequestException {
-        return Party.of(bucket.owner(), shares.owners().tenantOf(bucket.owner()));
+        return shares.owners().partyOf(bucket.owner());
     }
 
     public DestinationOwners owners() {
