@@ -71,7 +71,7 @@ public final class DiskAdoption {
         if (foreign.isEmpty()) {
             return Optional.of(map);
         }
-        if (group.ask(new ClusterQuery.GetClusterId()).version() < KnownVersions.DISK_FAULTS) {
+        if (group.ask(new ClusterQuery.GetClusterId()).version() < KnownVersions.RELEASE_0_3) {
             LOG.warn(
                     "disks of other nodes cannot be adopted yet: run 'coffer admin upgrade finish --ignore-away', then start this dataserver again");
             return Optional.of(map);

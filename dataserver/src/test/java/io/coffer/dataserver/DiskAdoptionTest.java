@@ -92,7 +92,7 @@ final class DiskAdoptionTest {
 
     @BeforeEach
     void fill() throws Exception {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         DataServer server = start(FORMER, "disk");
         disk = server.disks().getFirst().disk();
         metadata.tell(new VolumeCommand.CreateVolume(
@@ -349,7 +349,7 @@ final class DiskAdoptionTest {
         down(FORMER);
         Interceptor earlier = (call, proceed) -> proceed.get()
                 .thenApply(reply -> reply instanceof ClusterIdReply
-                        ? new ClusterIdReply(CLUSTER, KnownVersions.PROFILES, Map.of())
+                        ? new ClusterIdReply(CLUSTER, KnownVersions.RELEASE_0_2, Map.of())
                         : reply);
         metadata.intercept(earlier);
         assertThat(start(NEW, "disk").disks()).isEmpty();

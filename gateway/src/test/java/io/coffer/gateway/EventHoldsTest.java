@@ -41,10 +41,10 @@ final class EventHoldsTest {
     }
 
     private void finishUpgrade() {
-        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.EVENT_HOLDS));
+        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
         store.metadata.tell(
                 store.metadata.bucket("vault").partitions().getFirst().group(),
-                new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+                new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
     }
 
     /** Turns {@code mode=COMPLIANCE} into a header and its value. */

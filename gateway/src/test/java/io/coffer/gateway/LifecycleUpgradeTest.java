@@ -34,7 +34,7 @@ final class LifecycleUpgradeTest {
         assertThat(put(action).text()).contains("UpgradeUnfinished");
         assertThat(owner.ok("GET", "/bucket?lifecycle", "").text()).contains(plain);
 
-        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         store.pass(Duration.ofMinutes(1));
         assertThat(put(action).status()).isEqualTo(200);
         assertThat(owner.ok("GET", "/bucket?lifecycle", "").text()).contains(action);

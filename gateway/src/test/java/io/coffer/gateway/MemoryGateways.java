@@ -90,7 +90,7 @@ public final class MemoryGateways implements AutoCloseable {
     public Gateway gateway;
 
     public MemoryGateways() {
-        for (int version = metadata.version(GroupId.SYSTEM) + 1; version <= KnownVersions.PROFILES; version++) {
+        for (int version = metadata.version(GroupId.SYSTEM) + 1; version <= KnownVersions.RELEASE_0_2; version++) {
             metadata.tell(new ClusterCommand.RaiseClusterVersion(version));
         }
         gateway = newGateway();

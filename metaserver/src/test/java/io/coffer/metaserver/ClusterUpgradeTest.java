@@ -119,7 +119,7 @@ final class ClusterUpgradeTest {
             assertThatThrownBy(() -> MetaCluster.tell(client, GroupId.SYSTEM, create))
                     .isInstanceOfSatisfying(
                             RefusedException.class,
-                            e -> assertThat(e.detail()).contains("needs version " + KnownVersions.PROFILES));
+                            e -> assertThat(e.detail()).contains("needs version " + KnownVersions.RELEASE_0_2));
         }
     }
 

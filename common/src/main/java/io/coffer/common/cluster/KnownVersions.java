@@ -14,17 +14,15 @@ public record KnownVersions(int oldest, int newest) {
     /** The version that brings tenants, users, groups, roles, their policies and their keys. */
     public static final int IDENTITIES = 4;
 
-    /** The version that brings profiles, delivery hosts, websites, access logs and compression. */
-    public static final int PROFILES = 5;
+    /** The version of release 0.2.0. It and each later version guard all the stored data that their release has added. */
+    public static final int RELEASE_0_2 = 5;
 
-    /** The version that brings the handling of full, damaged and moved disks. */
-    public static final int DISK_FAULTS = 6;
+    public static final int RELEASE_0_3 = 6;
 
-    /** The version that brings event holds, and the protection of the bytes of locked versions. */
-    public static final int EVENT_HOLDS = 7;
+    public static final int RELEASE_0_4 = 7;
 
     /** The versions that this program supports. */
-    public static final KnownVersions OWN = new KnownVersions(FIRST, EVENT_HOLDS);
+    public static final KnownVersions OWN = new KnownVersions(FIRST, RELEASE_0_4);
 
     /** The versions assumed for a program that reports none. */
     public static final KnownVersions UNREPORTED = new KnownVersions(FIRST, FIRST);

@@ -34,7 +34,7 @@ public final class JobStore<X extends Exception> {
 
     /** Whether the cluster version allows these values. */
     public boolean isAvailable() throws RefusedException, X {
-        if (!available && group.query(new ClusterQuery.GetClusterId()).version() >= KnownVersions.DISK_FAULTS) {
+        if (!available && group.query(new ClusterQuery.GetClusterId()).version() >= KnownVersions.RELEASE_0_3) {
             available = true;
         }
         return available;
@@ -50,7 +50,7 @@ public final class JobStore<X extends Exception> {
         if (!isAvailable()) {
             throw new RefusedException(
                     Refusal.VERSION_TOO_LOW,
-                    "pausing jobs needs cluster version " + KnownVersions.DISK_FAULTS
+                    "pausing jobs needs cluster version " + KnownVersions.RELEASE_0_3
                             + ": run 'coffer admin upgrade finish' first");
         }
         pauses.update(text -> {

@@ -226,7 +226,7 @@ final class JobRunnerTest {
 
     @Test
     void nothingIsStoredBeforeClusterVersion6() throws Exception {
-        values.version = KnownVersions.PROFILES;
+        values.version = KnownVersions.RELEASE_0_2;
         Scan scan = new Scan(true);
         Reporter reporter = new Reporter(store, NODE, () -> List.of(scan.runner.status()), time, time);
         run(40, scan);
@@ -237,7 +237,7 @@ final class JobRunnerTest {
         assertThat(scan.steps).isEqualTo(40);
         assertThat(values.writes).isZero();
 
-        values.version = KnownVersions.DISK_FAULTS;
+        values.version = KnownVersions.RELEASE_0_3;
         reporter.run();
         assertThat(store.report(NODE).jobs()).containsExactly(scan.runner.status());
     }

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 final class StoredValues implements SystemGroupCalls<MetadataUnavailableException> {
     private final Map<String, DocumentReply> values = new HashMap<>();
 
-    int version = KnownVersions.DISK_FAULTS;
+    int version = KnownVersions.RELEASE_0_3;
     int writes;
     boolean unavailable;
 

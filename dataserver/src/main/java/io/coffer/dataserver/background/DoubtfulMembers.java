@@ -66,7 +66,7 @@ public final class DoubtfulMembers {
                     }
                 } catch (MetadataUnavailableException e) {
                     // A leader of an earlier release denies this command to dataservers.
-                    if (group.ask(new ClusterQuery.GetClusterId()).version() >= KnownVersions.DISK_FAULTS) {
+                    if (group.ask(new ClusterQuery.GetClusterId()).version() >= KnownVersions.RELEASE_0_3) {
                         throw e;
                     }
                     reportWholeDisk(group, doubt);

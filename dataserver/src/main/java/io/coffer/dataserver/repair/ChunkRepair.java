@@ -95,7 +95,7 @@ final class ChunkRepair {
         try {
             // Earlier versions do not record it, so every read of the chunk would restart the move.
             boolean recorded =
-                    context.group().ask(new ClusterQuery.GetClusterId()).version() >= KnownVersions.DISK_FAULTS;
+                    context.group().ask(new ClusterQuery.GetClusterId()).version() >= KnownVersions.RELEASE_0_3;
             return !recorded || markBehind(volume, chunk) ? Result.NOT_OURS : Result.NOT_NOW;
         } catch (MetadataUnavailableException | RefusedException e) {
             LOG.debug("the damage of extent {} is recorded at the next attempt: {}", chunk.extent(), e.getMessage());

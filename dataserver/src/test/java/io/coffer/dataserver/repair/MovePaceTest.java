@@ -127,33 +127,33 @@ final class MovePaceTest {
 
     @Test
     void aMoveGetsItsShareOfTheTimeWhileClientsUseItsSource() throws Exception {
-        assertThat(shareOfTime(moving, KnownVersions.DISK_FAULTS, BUSY, 5)).isBetween(0.045, 0.055);
+        assertThat(shareOfTime(moving, KnownVersions.RELEASE_0_3, BUSY, 5)).isBetween(0.045, 0.055);
     }
 
     /** A move that slows clients down must not take them for gone. */
     @Test
     void aMoveYieldsToSlowClientsToo() throws Exception {
-        assertThat(shareOfTime(moving, KnownVersions.DISK_FAULTS, SLOW, 5)).isLessThan(0.07);
+        assertThat(shareOfTime(moving, KnownVersions.RELEASE_0_3, SLOW, 5)).isLessThan(0.07);
     }
 
     @Test
     void theBandwidthLimitHoldsForMovesToo() throws Exception {
-        assertThat(shareOfTime(moving, KnownVersions.DISK_FAULTS, BUSY, 100)).isBetween(0.3, 0.45);
+        assertThat(shareOfTime(moving, KnownVersions.RELEASE_0_3, BUSY, 100)).isBetween(0.3, 0.45);
     }
 
     @Test
     void aMoveIsNotHeldBackWithoutClients() throws Exception {
-        assertThat(shareOfTime(moving, KnownVersions.DISK_FAULTS, 0, 5)).isGreaterThan(0.8);
+        assertThat(shareOfTime(moving, KnownVersions.RELEASE_0_3, 0, 5)).isGreaterThan(0.8);
     }
 
     @Test
     void aMoveThatHasMissedWritesIsARepair() throws Exception {
-        assertThat(shareOfTime(moving.withMissedWrites(), KnownVersions.DISK_FAULTS, BUSY, 5))
+        assertThat(shareOfTime(moving.withMissedWrites(), KnownVersions.RELEASE_0_3, BUSY, 5))
                 .isGreaterThan(0.3);
     }
 
     @Test
     void aMoveIsARepairWhileTheClusterDoesNotRecordMissedWrites() throws Exception {
-        assertThat(shareOfTime(moving, KnownVersions.PROFILES, BUSY, 5)).isGreaterThan(0.3);
+        assertThat(shareOfTime(moving, KnownVersions.RELEASE_0_2, BUSY, 5)).isGreaterThan(0.3);
     }
 }

@@ -72,7 +72,7 @@ final class QueuedRepairsTest extends RepairFixture {
 
     @Test
     void aSlotThatMovesNeedsRepairWhenAChunkOnItsPreviousDiskIsDamaged() throws Exception {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         add(1, mine().rebalancedTo(new Member.Location(THERE, new DiskId(new UUID(9, 1)))));
         RepairEngine engine = engine();
 

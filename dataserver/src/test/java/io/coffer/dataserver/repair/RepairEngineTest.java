@@ -284,7 +284,7 @@ final class RepairEngineTest extends RepairFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {KnownVersions.PROFILES, KnownVersions.DISK_FAULTS})
+    @ValueSource(ints = {KnownVersions.RELEASE_0_2, KnownVersions.RELEASE_0_3})
     void aMemberThatCameBackAsAnOldImageDuringAComparisonProvesNothing(int version) throws Exception {
         metadata.tell(new RaiseClusterVersion(version));
         add(1, mine().behindSince(5));
@@ -298,7 +298,7 @@ final class RepairEngineTest extends RepairFixture {
 
     @Test
     void aSourceThatIsSetBackAndCurrentAgainWithinAComparisonProvesNothing() throws Exception {
-        metadata.tell(new RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        metadata.tell(new RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         add(1, mine().behindSince(5));
         RepairEngine engine = engine();
         engine.steps().getFirst().step(); // lists the other one, which is an old image by now

@@ -85,7 +85,7 @@ public final class DeclaredStart {
                 NamedValue.Stored<AppliedItems> applied = record.read();
                 attempt = applied.revision() == revision ? attempt : 1;
                 revision = applied.revision();
-                if (calls.query(new ClusterQuery.GetClusterId()).version() < KnownVersions.DISK_FAULTS) {
+                if (calls.query(new ClusterQuery.GetClusterId()).version() < KnownVersions.RELEASE_0_3) {
                     LOG.warn("{} is not applied: restart a gateway after 'coffer admin upgrade finish'", file);
                 } else if (!file.isSettled(applied.value(), hashes)) {
                     RootCredentials root = KeyChecks.currentRoot(context.metadata(), key)

@@ -75,7 +75,7 @@ class RollingUpgradeIT {
     @ParameterizedTest
     @CsvSource({
         EarlierRelease.FIRST + ", " + KnownVersions.FIRST,
-        EarlierRelease.THIRD + ", " + KnownVersions.DISK_FAULTS
+        EarlierRelease.THIRD + ", " + KnownVersions.RELEASE_0_3
     })
     void eachReleaseTakesThePlaceOfTheOther(String commit, int version, @TempDir Path directory) throws Exception {
         JoinedCluster.Launcher earlier = launcher(EarlierRelease.program(commit));
@@ -93,7 +93,7 @@ class RollingUpgradeIT {
             }
             awaitWhole(cluster);
             List<DataOfVersion6> later = new ArrayList<>();
-            if (version >= KnownVersions.DISK_FAULTS) {
+            if (version >= KnownVersions.RELEASE_0_3) {
                 DataOfVersion6 data = new DataOfVersion6(stores.getFirst());
                 data.addSplit();
                 groups++;

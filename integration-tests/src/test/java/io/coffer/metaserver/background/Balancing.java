@@ -97,7 +97,7 @@ final class Balancing {
             boolean wasHealthy = cluster.isHealthy();
             cluster.network.time.advance(Limits.QUIET_BEFORE_MOVE);
             cluster.rebalance();
-            if (wasHealthy && cluster.version >= KnownVersions.DISK_FAULTS && !cluster.isHealthy()) {
+            if (wasHealthy && cluster.version >= KnownVersions.RELEASE_0_3 && !cluster.isHealthy()) {
                 throw new AssertionError("rebalancing has made a healthy cluster degraded: "
                         + UnsettledMember.of(cluster.metadata.map()));
             }

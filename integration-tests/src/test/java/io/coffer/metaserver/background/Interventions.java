@@ -37,7 +37,7 @@ final class Interventions {
     }
 
     private boolean isOffered() {
-        return cluster.version >= KnownVersions.DISK_FAULTS;
+        return cluster.version >= KnownVersions.RELEASE_0_3;
     }
 
     private List<Disk> disksOf(SimulatedNode node) {

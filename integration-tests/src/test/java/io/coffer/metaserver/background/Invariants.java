@@ -61,7 +61,7 @@ final class Invariants {
         for (Ledger.Extent extent : cluster.ledger.extents()) {
             Volume volume = map.volumes().get(extent.slice().volume());
             check(extent, volume);
-            if (cluster.version >= KnownVersions.DISK_FAULTS) {
+            if (cluster.version >= KnownVersions.RELEASE_0_3) {
                 checkExposure(extent, volume, Exposure.of(map, volume).spare());
             }
         }

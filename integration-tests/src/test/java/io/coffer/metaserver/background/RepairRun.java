@@ -65,7 +65,7 @@ final class RepairRun implements AutoCloseable {
 
     /** One seed in five runs at the version of the last release, as a cluster does during an upgrade. */
     private static int version(long seed) {
-        return Math.floorMod(seed, 5) == 4 ? KnownVersions.PROFILES : KnownVersions.OWN.newest();
+        return Math.floorMod(seed, 5) == 4 ? KnownVersions.RELEASE_0_2 : KnownVersions.OWN.newest();
     }
 
     void live() {

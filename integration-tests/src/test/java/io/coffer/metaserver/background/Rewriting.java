@@ -33,7 +33,7 @@ final class Rewriting {
     }
 
     void step(SimulatedGateway gateway) {
-        if (cluster.version < KnownVersions.DISK_FAULTS) {
+        if (cluster.version < KnownVersions.RELEASE_0_3) {
             return;
         }
         switch (cluster.random.nextInt(12)) {
@@ -49,7 +49,7 @@ final class Rewriting {
 
     /** Returns a job that has work to do. Both jobs wait for healthy volumes, so they must begin before the faults to meet many of them. */
     Runnable prepare(SimulatedGateway gateway) {
-        if (cluster.version < KnownVersions.DISK_FAULTS) {
+        if (cluster.version < KnownVersions.RELEASE_0_3) {
             return () -> {};
         }
         if (current.equals(copies) || cluster.random.nextBoolean()) {

@@ -133,7 +133,7 @@ public final class BackupHold implements Measured {
                 .map(Volume::id)
                 .collect(Collectors.toSet());
         // Before that version no extent counts as replaced, and the leaders of other groups may not know the query.
-        boolean tellsReplaced = calls.hasReached(KnownVersions.EVENT_HOLDS);
+        boolean tellsReplaced = calls.hasReached(KnownVersions.RELEASE_0_4);
         List<ExtentSlice> kept = tellsReplaced
                 ? find(new Search(group, true), mark, volumes, limit).extents()
                 : List.of();

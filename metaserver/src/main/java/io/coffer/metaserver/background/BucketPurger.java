@@ -98,7 +98,7 @@ final class BucketPurger implements Step {
             }
             int version =
                     calls.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version();
-            current = new Work(ordered.getFirst(), version >= KnownVersions.DISK_FAULTS, clock.millis());
+            current = new Work(ordered.getFirst(), version >= KnownVersions.RELEASE_0_3, clock.millis());
             work = current;
             LOG.info("deleting all that is in bucket {}", current.bucket.qualifiedName());
         }

@@ -145,7 +145,7 @@ final class GroupMembership implements Step {
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         ClusterMap map = calls.map();
-        storesMoves = storesMoves || calls.hasReached(KnownVersions.DISK_FAULTS);
+        storesMoves = storesMoves || calls.hasReached(KnownVersions.RELEASE_0_3);
         List<MetadataGroup> intents = plans.apply(map).next(storesMoves ? lastLook::room : _ -> 0);
         for (MetadataGroup intent : intents) {
             LOG.info(

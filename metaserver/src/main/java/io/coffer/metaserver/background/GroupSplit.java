@@ -208,7 +208,7 @@ final class GroupSplit {
                     entry.bucket().value()));
         }
         if (!isNoteStored) {
-            boolean storable = calls.hasReached(KnownVersions.EVENT_HOLDS);
+            boolean storable = calls.hasReached(KnownVersions.RELEASE_0_4);
             if (storable) {
                 OutgrownGroups.in(calls.systemGroup()).update(all -> all.with(group, outgrown));
             }

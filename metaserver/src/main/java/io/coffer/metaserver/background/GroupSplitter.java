@@ -44,7 +44,7 @@ final class GroupSplitter implements Step {
     public Progress run() throws MetadataUnavailableException, RefusedException, InterruptedException {
         List<GroupId> led = groups.ledBucketGroups();
         splits.keySet().retainAll(Set.copyOf(led));
-        isOffered = isOffered || (!led.isEmpty() && parts.calls().hasReached(KnownVersions.DISK_FAULTS));
+        isOffered = isOffered || (!led.isEmpty() && parts.calls().hasReached(KnownVersions.RELEASE_0_3));
         if (!isOffered) {
             return Progress.DONE;
         }

@@ -163,7 +163,7 @@ final class LifecycleScan {
                 : List.of();
         boolean locksBind = bucket.settings().partition().lock().enabled()
                 && !classes.isEmpty()
-                && calls.hasReached(KnownVersions.EVENT_HOLDS);
+                && calls.hasReached(KnownVersions.RELEASE_0_4);
         List<StorageClass> forLocked = classes.stream()
                 .filter(one -> !locksBind || !one.refusesLocked())
                 .toList();

@@ -114,7 +114,7 @@ final class Rebalancer implements Step, Measured {
             begunBytes = 0;
             return Progress.DONE;
         }
-        boolean byBytes = calls.hasReached(KnownVersions.DISK_FAULTS);
+        boolean byBytes = calls.hasReached(KnownVersions.RELEASE_0_3);
         RebalancePreference preference = RebalancePreference.read(calls.systemGroup());
         ClusterMap map = calls.map();
         closed.follow(map);

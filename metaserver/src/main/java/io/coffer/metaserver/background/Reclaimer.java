@@ -78,7 +78,7 @@ final class Reclaimer implements Step, Measured {
         if (led.isEmpty()) {
             return Progress.DONE;
         }
-        storesPostponed = storesPostponed || calls.hasReached(KnownVersions.DISK_FAULTS);
+        storesPostponed = storesPostponed || calls.hasReached(KnownVersions.RELEASE_0_3);
         if (storesPostponed) {
             unstored.extents().clear();
         } else if (!unstored.extents().isEmpty()) {

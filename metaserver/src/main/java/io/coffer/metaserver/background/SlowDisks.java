@@ -138,7 +138,7 @@ final class SlowDisks {
     private void mark(Disk disk, boolean slow, long now)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         Track track = track(disk);
-        if (calls.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() < KnownVersions.DISK_FAULTS) {
+        if (calls.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() < KnownVersions.RELEASE_0_3) {
             track.contradictedNanos = 0;
             return;
         }

@@ -39,7 +39,7 @@ final class UnknownExtents {
                         .filter(group -> !group.isSystem())
                         .sorted()
                         .toList();
-        listsRanges = listsRanges || calls.hasReached(KnownVersions.DISK_FAULTS);
+        listsRanges = listsRanges || calls.hasReached(KnownVersions.RELEASE_0_3);
         if (listsRanges) {
             ExtentId first = Collections.min(suspects);
             ExtentId last = Collections.max(suspects);

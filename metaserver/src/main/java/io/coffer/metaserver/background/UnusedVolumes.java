@@ -137,7 +137,7 @@ final class UnusedVolumes implements Step {
     private boolean isOffered(ClusterMap map)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         return map.groups().values().stream().noneMatch(MetadataGroup::founding)
-                && calls.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() >= KnownVersions.DISK_FAULTS;
+                && calls.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() >= KnownVersions.RELEASE_0_3;
     }
 
     private List<GroupId> bucketGroups(ClusterMap map) {

@@ -111,7 +111,7 @@ final class VolumeKeeper implements Step {
         rounds++;
         boolean changed = false;
         for (VolumeKind kind : kinds) {
-            List<Volume> full = version >= KnownVersions.DISK_FAULTS ? full(map, sizes, kind) : List.of();
+            List<Volume> full = version >= KnownVersions.RELEASE_0_3 ? full(map, sizes, kind) : List.of();
             EmptyPlan empty = emptyPlans.computeIfAbsent(kind, _ -> new EmptyPlan(ticker));
             Inputs inputs = new Inputs(version, map.openVolumeIds(kind.toString()));
             if (full.isEmpty() && empty.holds(map, inputs)) {

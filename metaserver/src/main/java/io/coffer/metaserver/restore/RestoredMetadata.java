@@ -229,7 +229,7 @@ public final class RestoredMetadata implements AutoCloseable {
             MovedRuns runs = new MovedRuns(this);
             Map<VolumeId, VolumeKind> needed = runs.move();
             // A pack proves that the upgrade was finished after the backup, and earlier releases would misread it.
-            int version = runs.usesLaterPacks() ? KnownVersions.DISK_FAULTS : KnownVersions.FIRST;
+            int version = runs.usesLaterPacks() ? KnownVersions.RELEASE_0_3 : KnownVersions.FIRST;
             AccountIndexes.raiseVersion(system, version);
             needed.putAll(successors.choose());
             successors.replace(map.adopt(survey, needed), nowMillis);

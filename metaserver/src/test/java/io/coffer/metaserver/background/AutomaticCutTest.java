@@ -162,8 +162,8 @@ final class AutomaticCutTest extends SplitterFixture {
 
     @Test
     void anOldBucketIsNotCutBeforeOrAfterTheUpgradeIsFinished() throws Exception {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
-        List.of(FIRST, SECOND).forEach(one -> metadata.tell(one, new RaiseGroupVersion(KnownVersions.DISK_FAULTS)));
+        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+        List.of(FIRST, SECOND).forEach(one -> metadata.tell(one, new RaiseGroupVersion(KnownVersions.RELEASE_0_3)));
         fill();
         rename();
         GroupSplitter leader = splitter(Runnable::run);

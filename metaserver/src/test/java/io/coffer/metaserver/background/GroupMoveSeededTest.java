@@ -56,7 +56,7 @@ final class GroupMoveSeededTest {
     @MethodSource("seeds")
     void theMoveEndsAndDeletesNoFilesThatMayVote(long seed) throws Exception {
         random.setSeed(seed);
-        cluster.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        cluster.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         List<NodeId> first = NODES.subList(0, 3);
         for (NodeId id : NODES) {
             cluster.metadata

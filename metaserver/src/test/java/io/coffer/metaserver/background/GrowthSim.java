@@ -121,7 +121,7 @@ final class GrowthSim {
             this.size = size;
             this.random = random;
             this.ticks = size.days() * TICKS_PER_DAY;
-            metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+            metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
             grow(FIRST_NODES);
             metadata.tell(new NodeCommand.SetGroup(new MetadataGroup(GroupId.SYSTEM, List.of(id(0)))));
             for (List<MetadataGroup> plan; !(plan = plan()).isEmpty(); ) {

@@ -112,7 +112,7 @@ final class LargeMapTest {
     }
 
     private void fill() {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         metadata.tell(new AccountCommand.CreateAccount(OWNER, OWNER.value(), "owner", "", false));
         for (int i = 0; i < SERVERS; i++) {
             String host = "host-" + i;

@@ -138,8 +138,8 @@ final class LifecycleEngineTest {
 
     @Test
     void aVersionStaysUntilItsDestinationHasIt() throws Exception {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
-        metadata.tell(partition.group(), new RaiseGroupVersion(KnownVersions.DISK_FAULTS));
+        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+        metadata.tell(partition.group(), new RaiseGroupVersion(KnownVersions.RELEASE_0_3));
         ReplicationDestination destination = new ReplicationDestination(
                 new RemoteBucket("r", "b"),
                 ReplicationDestination.Kind.COFFER,

@@ -131,7 +131,7 @@ final class NodeWatchTest {
 
     @Test
     void aNodeInMaintenanceIsLostOnlyAFullPeriodAfterItsEnd() throws Exception {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         maintain(B, Duration.ofMinutes(10));
         pass(Duration.ofMinutes(10).minusMillis(500), A);
         assertThat(state(B)).isEqualTo(Node.State.DOWN);

@@ -62,7 +62,7 @@ class SlowDisksTest {
 
     @Test
     void aDiskIsMarkedAfterHalfAMinuteAndRecoversWhileItsPeersAreIdle() throws Exception {
-        found(KnownVersions.DISK_FAULTS, 1, 4);
+        found(KnownVersions.RELEASE_0_3, 1, 4);
         assertThat(after(28, 200, 8, 8, 8)).isEmpty();
         assertThat(after(2, 200, 8, 8, 8)).containsExactly(0);
         assertThat(after(600, 25, 0, 0, 0)).containsExactly(0);
@@ -72,7 +72,7 @@ class SlowDisksTest {
 
     @Test
     void shortEpisodesChangeNothingAndARelapseDoublesTheWait() throws Exception {
-        found(KnownVersions.DISK_FAULTS, 4, 1);
+        found(KnownVersions.RELEASE_0_3, 4, 1);
         for (int episode = 0; episode < 5; episode++) {
             assertThat(after(20, 200, 8, 8, 8)).isEmpty();
             after(2, 8, 8, 8, 8);
@@ -86,7 +86,7 @@ class SlowDisksTest {
 
     @Test
     void hardDisksBesideOneOrTwoSolidStateDisksAreNotSlow() throws Exception {
-        found(KnownVersions.DISK_FAULTS, 1, 6);
+        found(KnownVersions.RELEASE_0_3, 1, 6);
         assertThat(after(120, 40, 1)).isEmpty();
         assertThat(after(120, 40, 1, 1)).isEmpty();
         assertThat(after(120, 40, 40, 40, 40, 1, 1)).isEmpty();
@@ -95,7 +95,7 @@ class SlowDisksTest {
 
     @Test
     void aSlowMachineAndADiskWithoutWorkingPeersAreNotMarked() throws Exception {
-        found(KnownVersions.DISK_FAULTS, 4, 2);
+        found(KnownVersions.RELEASE_0_3, 4, 2);
         assertThat(after(120, 300, 300, 8, 8, 8, 8, 8, 8)).isEmpty();
         assertThat(after(120, 300, 0, 0, 0, 0, 0, 0, 0)).isEmpty();
         assertThat(after(120, 300, 300, 300, 300, 300, 300, 300, 300)).isEmpty();
@@ -103,7 +103,7 @@ class SlowDisksTest {
 
     @Test
     void theMarkOutlastsARestart() throws Exception {
-        found(KnownVersions.DISK_FAULTS, 4, 1);
+        found(KnownVersions.RELEASE_0_3, 4, 1);
         after(30, 200, 8, 8, 8);
         metadata.tell(
                 new NodeCommand.RegisterDisk(metadata.map().disks().get(disk(0)).withSlow(false), 0));
@@ -112,7 +112,7 @@ class SlowDisksTest {
 
     @Test
     void nothingIsMarkedBeforeTheUpgradeIsFinished() throws Exception {
-        found(KnownVersions.PROFILES, 4, 1);
+        found(KnownVersions.RELEASE_0_2, 4, 1);
         assertThat(after(120, 200, 8, 8, 8)).isEmpty();
     }
 }

@@ -213,7 +213,7 @@ final class DifferingStatesTest {
     /** The hash is that of release 0.3.0. It includes a row that is written with the bytes that it had. */
     @Test
     void aCompletedRestoreHasTheHashOfTheEarlierRelease() throws RefusedException {
-        apply(new RaiseGroupVersion(KnownVersions.DISK_FAULTS));
+        apply(new RaiseGroupVersion(KnownVersions.RELEASE_0_3));
         apply(put("key", "cold", WriteCondition.NONE, Versioning.ENABLED));
         VersionId version = leader.answer(
                         new ObjectQuery.GetObject(PARTITION, "key", VersionSelector.LATEST, Window.NONE))

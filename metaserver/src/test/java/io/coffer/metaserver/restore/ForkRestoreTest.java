@@ -110,7 +110,7 @@ final class ForkRestoreTest extends RestoreFixture {
 
     @Test
     void theRecordOfRenamesIsRestored() throws Exception {
-        group.tell(new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+        group.tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
         store(COPIES, put("a", extent(COPIES)), 0, 1, 2);
         group.tell(new ObjectCommand.RenameObject(
                 ref(bucket),

@@ -198,8 +198,8 @@ final class RewrittenRestoreTest extends RestoreFixture {
 
         assertThat(restore()).isEmpty();
 
-        assertThat(restored.ask(new ClusterQuery.GetClusterId()).version()).isEqualTo(KnownVersions.DISK_FAULTS);
-        assertThat(restored.store(GROUP).version()).isEqualTo(KnownVersions.DISK_FAULTS);
+        assertThat(restored.ask(new ClusterQuery.GetClusterId()).version()).isEqualTo(KnownVersions.RELEASE_0_3);
+        assertThat(restored.store(GROUP).version()).isEqualTo(KnownVersions.RELEASE_0_3);
     }
 
     @Test

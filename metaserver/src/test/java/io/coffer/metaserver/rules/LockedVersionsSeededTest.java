@@ -132,7 +132,7 @@ class LockedVersionsSeededTest {
         random = new SplittableRandom(seed);
         try (TestGroup opened = TestGroup.bucket(directory)) {
             group = opened;
-            group.tell(new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+            group.tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
             group.tell(settings(Versioning.ENABLED, true));
             for (int step = 0; step < STEPS; step++) {
                 try {

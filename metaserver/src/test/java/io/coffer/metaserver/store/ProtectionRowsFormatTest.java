@@ -51,7 +51,7 @@ final class ProtectionRowsFormatTest {
         assertThat(policy.kinds())
                 .map(VolumeKind::toString)
                 .containsExactly("ec-8+3/rack@x,y", "replica-4@x,y", "replica-2/rack@x,y");
-        assertThat(InUseFrom.of(policy.toMessage())).isEqualTo(KnownVersions.PROFILES);
+        assertThat(InUseFrom.of(policy.toMessage())).isEqualTo(KnownVersions.RELEASE_0_2);
     }
 
     @Test

@@ -125,7 +125,7 @@ public final class BackupJobs {
      * @return the marks for {@link #finishKeeping}; empty until the cluster's version allows them
      */
     public Map<GroupId, Long> beginKeeping() throws BackupException {
-        if (ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() < KnownVersions.DISK_FAULTS) {
+        if (ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() < KnownVersions.RELEASE_0_3) {
             return Map.of();
         }
         Map<GroupId, Long> all = new HashMap<>();

@@ -37,18 +37,18 @@ final class ChangedBehaviour {
             return List.of();
         }
         ChangedBehaviour changes = new ChangedBehaviour(client, client.get("status"));
-        if (clusterVersion < KnownVersions.PROFILES) {
+        if (clusterVersion < KnownVersions.RELEASE_0_2) {
             changes.ofSecondRelease();
         }
-        if (clusterVersion < KnownVersions.DISK_FAULTS) {
+        if (clusterVersion < KnownVersions.RELEASE_0_3) {
             changes.ofThirdRelease(clusterVersion >= KnownVersions.IDENTITIES);
         }
-        if (clusterVersion == KnownVersions.DISK_FAULTS) {
+        if (clusterVersion == KnownVersions.RELEASE_0_3) {
             changes.ofLockedVersions(check.path("stoppingRules"));
             changes.ofRemotesAndMetrics(check.has("stoppingRules"));
             changes.ofReplications();
         }
-        if (clusterVersion < KnownVersions.EVENT_HOLDS && changes.isCluster()) {
+        if (clusterVersion < KnownVersions.RELEASE_0_4 && changes.isCluster()) {
             changes.add(
                     "0.4.0",
                     "an existing bucket that was never cut is not cut automatically, because its clients may rely on atomic renames."

@@ -56,7 +56,7 @@ public final class KnownAccounts {
 
         @Override
         public List<Account> withCanonicalId(String id) throws RequestException {
-            return all == null && metadata.hasReached(KnownVersions.DISK_FAULTS)
+            return all == null && metadata.hasReached(KnownVersions.RELEASE_0_3)
                     ? one(new IdentityQuery.FindAccount("", id)).stream().toList()
                     : all().stream()
                             .filter(account -> account.canonicalId().equals(id))
@@ -66,7 +66,7 @@ public final class KnownAccounts {
         /** Before cluster version 6 addresses have no index, so this reads the accounts of the tenant, or all accounts. */
         @Override
         public List<Account> withEmail(String address, String tenant) throws RequestException {
-            boolean indexed = all == null && !address.isEmpty() && metadata.hasReached(KnownVersions.DISK_FAULTS);
+            boolean indexed = all == null && !address.isEmpty() && metadata.hasReached(KnownVersions.RELEASE_0_3);
             return (tenant.isEmpty() && !indexed ? all() : ofTenant(tenant, indexed ? address : ""))
                     .stream()
                             .filter(account -> account.tenant().equals(tenant)

@@ -37,7 +37,7 @@ final class RootPasswords {
     Optional<Password> change(
             AccountId account, NamedValue.Change<Optional<Password>, RequestException, RequestException> change)
             throws RequestException {
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             throw new RequestException(RequestError.UPGRADE_UNFINISHED);
         }
         try {

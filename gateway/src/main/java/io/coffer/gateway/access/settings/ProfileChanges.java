@@ -243,7 +243,7 @@ public final class ProfileChanges {
     }
 
     void requireOffered() throws RequestException {
-        if (!metadata.hasReached(KnownVersions.PROFILES)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_2)) {
             throw new RequestException(RequestError.UPGRADE_UNFINISHED);
         }
     }

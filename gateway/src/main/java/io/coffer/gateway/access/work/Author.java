@@ -48,7 +48,7 @@ public record Author(
 
     /** The sender of a request. Null before cluster version 7, because a gateway of an earlier release would neither keep nor obey an author. */
     public static @Nullable Author of(Request request, MetadataService metadata) throws RequestException {
-        if (!metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_4)) {
             return null;
         }
         Principal who = request.identity().principal();

@@ -70,10 +70,10 @@ final class AcmeOrders {
     }
 
     private boolean claim() throws RefusedException, RequestException {
-        if (!cluster.metadata().hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!cluster.metadata().hasReached(KnownVersions.RELEASE_0_3)) {
             throw new RefusedException(
                     Refusal.VERSION_TOO_LOW,
-                    "ACME needs cluster version " + KnownVersions.DISK_FAULTS + ": run 'coffer admin upgrade finish'");
+                    "ACME needs cluster version " + KnownVersions.RELEASE_0_3 + ": run 'coffer admin upgrade finish'");
         }
         String orderer = ledger.read().orderer();
         if (orderer.equals(self)) {

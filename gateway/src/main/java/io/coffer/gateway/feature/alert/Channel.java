@@ -127,7 +127,7 @@ final class Channel {
     /** Stores a change together with the unstored ones. Returns false if that is not possible now. */
     private boolean store(UnaryOperator<Ledger> change) {
         try {
-            if (standingIn || !metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+            if (standingIn || !metadata.hasReached(KnownVersions.RELEASE_0_3)) {
                 return false;
             }
             known = stored.update(ledger -> change.apply(ledger.with(unstored))).value();

@@ -27,7 +27,7 @@ public final class StoredBranding {
     }
 
     public void set(Branding branding) throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             throw new RequestException(
                     RequestError.UPGRADE_UNFINISHED, "Branding waits for 'coffer admin upgrade finish'.");
         }

@@ -55,10 +55,10 @@ public final class Domains {
     public Domain add(String typed, HostMatch.Kind kind, Bucket bucket, @Nullable DomainCertificate certificate)
             throws DomainException, RefusedException, RequestException {
         String name = DomainName.of(typed);
-        if (!metadata.hasReached(KnownVersions.PROFILES)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_2)) {
             throw new DomainException(
                     Reason.UPGRADE_UNFINISHED,
-                    "domains need version " + KnownVersions.PROFILES + " of the cluster: finish the upgrade");
+                    "domains need version " + KnownVersions.RELEASE_0_2 + " of the cluster: finish the upgrade");
         }
         requireNotTheStores(name);
         requireFree(all(), name);

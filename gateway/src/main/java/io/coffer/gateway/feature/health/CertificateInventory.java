@@ -57,7 +57,7 @@ public final class CertificateInventory {
 
     /** Writes only after a change. */
     public void report(NodeId node) throws RefusedException, RequestException {
-        if (metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             reportOf(node).update(_ -> ownReport());
         }
     }

@@ -180,7 +180,7 @@ public final class ClusterHealth implements Measured {
     }
 
     private long eventsSetAside(List<GroupId> groups) throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_4)) {
             return 0;
         }
         // The answer about any bucket has the totals of its group.

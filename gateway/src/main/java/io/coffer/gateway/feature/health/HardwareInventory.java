@@ -112,7 +112,7 @@ public final class HardwareInventory {
 
     /** Writes only after a change. */
     public void recordDrives() throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             return;
         }
         ClusterMap map = metadata.query(new ClusterQuery.GetClusterMap()).map();

@@ -154,7 +154,7 @@ public final class History {
     }
 
     private void store() throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             return;
         }
         SortedMap<Long, Sample> batch = new TreeMap<>(unstored);

@@ -87,7 +87,7 @@ public final class Inventories implements Measured {
     public void put(Bucket bucket, InventoryConfiguration asked, Request request) throws RequestException {
         boolean ofHolds = asked.fields().contains(InventoryConfiguration.Field.EVENT_HOLD_STATUS)
                 || asked.fields().contains(InventoryConfiguration.Field.EVENT_HOLD_DURATION);
-        parts.buckets().requireVersion(ofHolds ? KnownVersions.EVENT_HOLDS : KnownVersions.DISK_FAULTS);
+        parts.buckets().requireVersion(ofHolds ? KnownVersions.RELEASE_0_4 : KnownVersions.RELEASE_0_3);
         put(bucket, asked, destinations.accept(bucket, asked, request));
     }
 

@@ -40,7 +40,7 @@ public final class StoredPrices {
 
     /** Adds a list, or replaces the one that begins in the same month. */
     public void put(PriceList list) throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             throw new RequestException(
                     RequestError.UPGRADE_UNFINISHED, "Prices wait for 'coffer admin upgrade finish'.");
         }

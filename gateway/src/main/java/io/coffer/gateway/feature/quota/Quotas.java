@@ -87,7 +87,7 @@ public final class Quotas {
 
     /** Whether the cluster's version can store a limit on metadata entries. */
     public boolean limitsEntries() throws RequestException {
-        return metadata.hasReached(KnownVersions.EVENT_HOLDS);
+        return metadata.hasReached(KnownVersions.RELEASE_0_4);
     }
 
     /** Finishes the change of a holder's quota that the move of an account has begun. */
@@ -165,7 +165,7 @@ public final class Quotas {
 
     /** A holder's quota; empty if it has none. */
     public Optional<QuotaUse> find(QuotaHolder holder) throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             return Optional.empty();
         }
         return metadata.allowances().uses(new QuotaQuery.FindQuota(holder)).stream()
@@ -191,6 +191,6 @@ public final class Quotas {
     }
 
     private QuotasReply ask(QuotaQuery query) throws RefusedException, RequestException {
-        return metadata.hasReached(KnownVersions.DISK_FAULTS) ? metadata.query(query) : new QuotasReply(List.of());
+        return metadata.hasReached(KnownVersions.RELEASE_0_3) ? metadata.query(query) : new QuotasReply(List.of());
     }
 }

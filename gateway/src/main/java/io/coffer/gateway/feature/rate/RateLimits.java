@@ -83,7 +83,7 @@ public final class RateLimits {
 
     /** @param shared whether an answer suffices that another follower has just got */
     private void follow(boolean shared) throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             return;
         }
         following.lock();

@@ -400,7 +400,7 @@ final class ReplicationTurn {
             };
         }
         // Before version 7, a failure would erase the record of the arrival. The change is outstanding without it too.
-        if (destination.isOwed(failed) || parts.site().metadata().hasReached(KnownVersions.EVENT_HOLDS)) {
+        if (destination.isOwed(failed) || parts.site().metadata().hasReached(KnownVersions.RELEASE_0_4)) {
             parts.site().objects().replicas().note(bucket, List.of(destination.failureOf(failed)), List.of());
         }
         SetAside.Failure failure = new SetAside.Failure(

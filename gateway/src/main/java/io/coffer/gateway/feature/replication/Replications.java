@@ -156,7 +156,7 @@ public final class Replications implements Measured {
         if (wanted.isEmpty() && of(bucket).configured().isEmpty()) {
             return;
         }
-        site.subscriptions().buckets().requireVersion(KnownVersions.DISK_FAULTS);
+        site.subscriptions().buckets().requireVersion(KnownVersions.RELEASE_0_3);
         if (!wanted.isEmpty() && bucket.versioning() != Versioning.ENABLED) {
             throw new RequestException(
                     RequestError.INVALID_REQUEST,

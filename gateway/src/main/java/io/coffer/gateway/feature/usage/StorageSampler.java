@@ -70,7 +70,7 @@ public final class StorageSampler {
     }
 
     public void sample(GatewayShare.Source share) throws RefusedException, RequestException {
-        if (!share.get().test(0) || !metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!share.get().test(0) || !metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             objects = OptionalLong.empty();
             return;
         }

@@ -128,7 +128,7 @@ public final class TrafficRecorder implements Meter.Source, Measured {
     public synchronized void deliver() throws RefusedException, RequestException {
         try {
             sendBatch();
-            if (!counts.isEmpty() && !metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+            if (!counts.isEmpty() && !metadata.hasReached(KnownVersions.RELEASE_0_3)) {
                 List.copyOf(counts.keySet()).forEach(this::take);
                 return;
             }

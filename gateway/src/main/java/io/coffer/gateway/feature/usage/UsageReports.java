@@ -169,7 +169,7 @@ public final class UsageReports {
         if (from >= to) {
             throw invalid("'from' must be before 'to'");
         }
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             throw invalid("usage is recorded from cluster version 6; finish the upgrade first");
         }
         int end = Math.min(to, Hours.of(now) + 1);

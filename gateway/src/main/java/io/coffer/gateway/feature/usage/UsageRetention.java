@@ -28,7 +28,7 @@ public final class UsageRetention implements Step {
 
     @Override
     public Progress run() throws RefusedException, RequestException {
-        if (!share.get().test(0) || !metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!share.get().test(0) || !metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             return Progress.DONE;
         }
         return metadata.submit(new UsageCommand.ExpireUsage()).next().hasRemaining() ? Progress.MORE : Progress.DONE;

@@ -64,7 +64,7 @@ public final class Verifications {
 
     /** Starts a verification with a share for each gateway that is up. Returns false if another one is running. */
     public boolean start(Cursor start, int parallel, Duration within) throws RequestException, RefusedException {
-        int version = start.scope().readsTiers() ? KnownVersions.EVENT_HOLDS : KnownVersions.DISK_FAULTS;
+        int version = start.scope().readsTiers() ? KnownVersions.RELEASE_0_4 : KnownVersions.RELEASE_0_3;
         if (!metadata.hasReached(version)) {
             throw new RefusedException(
                     Refusal.VERSION_TOO_LOW,
@@ -156,7 +156,7 @@ public final class Verifications {
         }
         ShareState page = verifier.advance(run, share, before);
         ShareState after =
-                metadata.hasReached(KnownVersions.EVENT_HOLDS) ? page : page.without(Report.Count.REMOTE_OBJECTS);
+                metadata.hasReached(KnownVersions.RELEASE_0_4) ? page : page.without(Report.Count.REMOTE_OBJECTS);
         // An interrupt makes the disks look silent, which is no finding.
         boolean counts = !Thread.currentThread().isInterrupted()
                 && current.read().value().equals(Optional.of(run));

@@ -41,7 +41,7 @@ public final class ChangeLogs {
 
     /** The bucket groups; none before the cluster's version has change logs. */
     public List<GroupId> groups() throws RequestException {
-        return metadata.hasReached(KnownVersions.DISK_FAULTS) ? maps.get().bucketGroups() : List.of();
+        return metadata.hasReached(KnownVersions.RELEASE_0_3) ? maps.get().bucketGroups() : List.of();
     }
 
     /** Visits the logs of a group that are due by some time, and returns the group's totals. */
@@ -61,7 +61,7 @@ public final class ChangeLogs {
     /** Visits the logs of all groups that are due by some time. One that is split meanwhile may be visited twice. */
     public void visitAll(long dueMillis, Consumer<ChangeLogsReply.Log> visitor)
             throws RefusedException, RequestException {
-        if (metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             new AllGroups(metadata, maps.get()).allMatch(group -> {
                 visit(group, dueMillis, visitor);
                 return true;
@@ -75,7 +75,7 @@ public final class ChangeLogs {
     /** The logs in which a consumer has set changes aside. Those of deleted buckets are included. */
     public List<Place> withSetAside(String consumer) throws RefusedException, RequestException {
         List<Place> places = new ArrayList<>();
-        if (metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+        if (metadata.hasReached(KnownVersions.RELEASE_0_4)) {
             new AllGroups(metadata, maps.get()).allMatch(group -> {
                 visit(
                         group,
@@ -165,7 +165,7 @@ public final class ChangeLogs {
 
     /** Sets the limit of each group. */
     public void limit(long maxBytes) throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             throw new RequestException(RequestError.UPGRADE_UNFINISHED);
         }
         new AllGroups(metadata, maps.get()).submit(new ChangeCommand.LimitChangeLogs(maxBytes));

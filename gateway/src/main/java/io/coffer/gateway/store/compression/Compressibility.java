@@ -52,7 +52,7 @@ public final class Compressibility {
             throws RequestException {
         return switches.get(Switch.COMPRESSION) == Choices.Compression.ZSTD
                 && !isCompressedAlready(attributes)
-                && metadata.hasReached(KnownVersions.PROFILES);
+                && metadata.hasReached(KnownVersions.RELEASE_0_2);
     }
 
     private static boolean isCompressedAlready(ObjectAttributes attributes) {

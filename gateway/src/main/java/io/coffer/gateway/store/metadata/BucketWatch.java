@@ -72,7 +72,7 @@ final class BucketWatch {
             if (needed) {
                 needed = false;
                 // Before this version, the log has no buckets.
-                if (metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+                if (metadata.hasReached(KnownVersions.RELEASE_0_3)) {
                     round();
                 }
             }

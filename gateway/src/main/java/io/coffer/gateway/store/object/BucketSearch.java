@@ -65,7 +65,7 @@ public record BucketSearch(MetadataService metadata) {
 
     /** The state of the index in all partitions together. */
     public SearchIndexState state(Bucket bucket) throws RequestException {
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             return SearchIndexState.NONE;
         }
         try {
@@ -83,7 +83,7 @@ public record BucketSearch(MetadataService metadata) {
     }
 
     private void requireVersion() throws RequestException {
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             throw new RequestException(RequestError.UPGRADE_UNFINISHED);
         }
     }

@@ -172,7 +172,7 @@ public final class BucketService {
 
     /** The last conversion of each bucket, with the unfinished ones first. */
     public List<Conversion> conversions(boolean unfinished) throws RefusedException, RequestException {
-        return metadata.hasReached(KnownVersions.DISK_FAULTS)
+        return metadata.hasReached(KnownVersions.RELEASE_0_3)
                 ? metadata.query(new ListConversions(unfinished)).conversions()
                 : List.of();
     }

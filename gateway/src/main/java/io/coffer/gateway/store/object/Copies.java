@@ -116,7 +116,7 @@ final class Copies {
         if (!shared) {
             if (size > ObjectLimits.MAX_PUT_BYTES
                     && copier.fits(copy.source(), copy.target().bucket(), encryption)
-                    && metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+                    && metadata.hasReached(KnownVersions.RELEASE_0_3)) {
                 return ship(copy);
             }
             ObjectLimits.checkCopySize(size);

@@ -31,7 +31,7 @@ final class EventHolds {
     }
 
     private static void requireUpgrade(MetadataService metadata) throws RequestException {
-        if (!metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_4)) {
             throw new RequestException(
                     RequestError.NOT_IMPLEMENTED,
                     "Event holds need a later version of the cluster. An operator gets there with 'coffer admin upgrade finish'.");

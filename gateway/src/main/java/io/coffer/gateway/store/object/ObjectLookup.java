@@ -90,7 +90,7 @@ public final class ObjectLookup {
     static void requireKnown(MetadataService metadata, Bucket bucket, @Nullable VersionSelector version)
             throws RequestException {
         if (version instanceof VersionSelector.Foreign(String id)
-                && (!metadata.hasReached(KnownVersions.DISK_FAULTS)
+                && (!metadata.hasReached(KnownVersions.RELEASE_0_3)
                         || (bucket.versioning() == Versioning.UNVERSIONED
                                 && metadata.again(bucket).versioning() == Versioning.UNVERSIONED))) {
             throw VersionIds.invalid(id);

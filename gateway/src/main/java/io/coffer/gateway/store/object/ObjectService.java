@@ -267,7 +267,7 @@ public final class ObjectService {
             throws RequestException {
         String key = version.key();
         // A newer version can have the same ETag and other attributes.
-        long current = metadata.hasReached(KnownVersions.DISK_FAULTS)
+        long current = metadata.hasReached(KnownVersions.RELEASE_0_3)
                 ? version.version().sequence()
                 : 0;
         try {
@@ -367,7 +367,7 @@ public final class ObjectService {
         ObjectLookup.requireKnown(metadata, bucket, target);
         adopted.learn(bucket, List.of(key));
         boolean pinned = asked instanceof VersionSelector.Latest && !target.equals(asked);
-        boolean ifCurrent = pinned && metadata.hasReached(KnownVersions.DISK_FAULTS);
+        boolean ifCurrent = pinned && metadata.hasReached(KnownVersions.RELEASE_0_3);
         try {
             return metadata.submit(
                     bucket,

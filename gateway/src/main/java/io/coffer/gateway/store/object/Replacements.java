@@ -90,7 +90,7 @@ public final class Replacements {
     /** Stores a record, which needs no room in a quota. Returns it, or nothing until the cluster has version 7. */
     public List<Begun> begin(Bucket bucket, ObjectVersion version, Kind kind, String writer, AccountId account)
             throws RequestException {
-        if (!metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_4)) {
             return List.of();
         }
         Begun begun =

@@ -67,7 +67,7 @@ public final class Replicas {
     /** Until the cluster's upgrade is finished, a version whose event hold was released arrives with its date alone. */
     public ObjectAttributes storable(ObjectAttributes given) throws RequestException {
         VersionLock lock = given.lock();
-        return lock.eventHold() == null || lock.isUnderEventHold() || metadata.hasReached(KnownVersions.EVENT_HOLDS)
+        return lock.eventHold() == null || lock.isUnderEventHold() || metadata.hasReached(KnownVersions.RELEASE_0_4)
                 ? given
                 : given.withLock(lock.withRetention(lock.mode(), lock.untilMillis()));
     }
@@ -117,7 +117,7 @@ public final class Replicas {
 
     private Reply submit(Bucket bucket, ObjectVersion version, @Nullable Payload payload)
             throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             throw new RequestException(RequestError.UPGRADE_UNFINISHED);
         }
         EventHolds.requireStorable(metadata, version.attributes());

@@ -127,7 +127,7 @@ public final class Transfers {
     /** Commits the first step. SOURCE_CHANGED if the source is not current any more, which is also the outcome if another rename wins. */
     private RenamedReply commit(Rename rename, ObjectVersion source, Payload payload, boolean uncharged)
             throws RefusedException, RequestException {
-        boolean reserves = metadata.hasReached(KnownVersions.EVENT_HOLDS);
+        boolean reserves = metadata.hasReached(KnownVersions.RELEASE_0_4);
         if (reserves) {
             atSource(rename, source.version(), TransferCommand.ReserveSource::new);
         }

@@ -113,7 +113,7 @@ public final class Remotes implements AutoCloseable {
 
     /** Adds or replaces a remote that {@link #sealed} has returned. */
     public void put(Remote remote) throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             throw new RequestException(
                     RequestError.UPGRADE_UNFINISHED, "Remotes wait for 'coffer admin upgrade finish'.");
         }

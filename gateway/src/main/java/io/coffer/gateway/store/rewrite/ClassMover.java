@@ -93,7 +93,7 @@ public final class ClassMover implements Step {
 
     private void list(GroupId group, @Nullable Revisit after, LongPredicate isMine)
             throws RefusedException, RequestException {
-        if (isForLocks && !metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+        if (isForLocks && !metadata.hasReached(KnownVersions.RELEASE_0_4)) {
             return;
         }
         ListRevisits next = new ListRevisits(after, TierCommand.MAX_KEYS);

@@ -96,7 +96,7 @@ public final class Converter implements Step {
 
     private void begin() throws RefusedException, RequestException {
         hasAdvanced = false;
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             return;
         }
         List<Conversion> conversions = rewrites.buckets.conversions(true);

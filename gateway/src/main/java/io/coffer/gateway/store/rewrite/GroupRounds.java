@@ -69,7 +69,7 @@ final class GroupRounds implements Step {
 
     private void begin() throws RequestException {
         problem = "";
-        if (!rewrites.metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!rewrites.metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             return;
         }
         long now = rewrites.clock.millis();

@@ -71,7 +71,7 @@ public final class LockSearch implements Step {
 
     @Override
     public Progress run() throws JobException, RefusedException, RequestException {
-        if (!rewrites.metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+        if (!rewrites.metadata.hasReached(KnownVersions.RELEASE_0_4)) {
             return Progress.DONE;
         }
         // The results are read first, so that one without a class belongs to a removed class.

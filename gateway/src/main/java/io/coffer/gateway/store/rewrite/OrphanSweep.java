@@ -46,7 +46,7 @@ final class OrphanSweep implements TierUpkeep.Task {
         this.swept = swept;
         this.heldBeforeMillis = claim.heldBeforeMillis();
         this.isFenced = isFenced;
-        this.losses = isFenced || !rewrites.metadata.hasReached(KnownVersions.EVENT_HOLDS)
+        this.losses = isFenced || !rewrites.metadata.hasReached(KnownVersions.RELEASE_0_4)
                 ? null
                 : new LossSearch(rewrites, swept);
     }

@@ -93,7 +93,7 @@ public final class Packer implements Step {
 
     @Override
     public Progress run() throws JobException, RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             return Progress.DONE;
         }
         if (sweep.isEmpty()) {

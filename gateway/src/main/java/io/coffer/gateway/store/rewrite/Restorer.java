@@ -160,7 +160,7 @@ public final class Restorer implements Step {
 
     private @Nullable ExtentId unreadableCopy(GroupId group, ExtentSlice remote)
             throws ChunkException, RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.EVENT_HOLDS)
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_4)
                 || !(metadata.query(group, new TierQuery.GetCopy(remote)).runs().getFirst()
                         instanceof DataRun.ExtentRun(ExtentSlice copy))
                 || copy.volume().isTier()) {

@@ -109,7 +109,7 @@ public final class TierUpkeep implements Step, Measured {
     @Override
     public Progress run() throws JobException, RefusedException, RequestException {
         List<StorageClass> all =
-                metadata.hasReached(KnownVersions.DISK_FAULTS) ? tiers.classes().all() : List.of();
+                metadata.hasReached(KnownVersions.RELEASE_0_3) ? tiers.classes().all() : List.of();
         LongPredicate isMine = share.get();
         List<StorageClass> mine =
                 all.stream().filter(one -> isMine.test(one.id().value())).toList();
@@ -187,7 +187,7 @@ public final class TierUpkeep implements Step, Measured {
                         && isReached()
                         && isOver(state.sweep().endedMillis(), BETWEEN_SWEEPS)
                         && isOver(inspectedMillis, BETWEEN_SWEEPS)
-                        && metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+                        && metadata.hasReached(KnownVersions.RELEASE_0_4)) {
                     inspection = new LossSearch(rewrites, defined);
                 }
                 if (inspection != null && !inspection.step()) {

@@ -112,7 +112,7 @@ public record Restores(MetadataService metadata) {
     /** Has the unreadable copies of a restored version fetched again. Its bytes are read from the tier meanwhile, so a failure is only logged. */
     public void repair(Bucket bucket, String key, VersionId version) {
         try {
-            if (metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+            if (metadata.hasReached(KnownVersions.RELEASE_0_4)) {
                 // The days and the expiry of a repair have no effect.
                 VersionRestore restore = new VersionRestore(bucket.id(), key, version, 1, 1);
                 metadata.submit(bucket, key, partition -> new TierCommand.BeginRestore(partition, restore, true));

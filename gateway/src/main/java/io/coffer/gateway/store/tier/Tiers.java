@@ -137,9 +137,9 @@ public final class Tiers implements Measured {
             return asConfigured(defined, tier);
         }
         TierBucket.Versioning found = bucketOf(defined).testVersioning();
-        boolean isTooEarly = found.isEnabled() && !metadata.hasReached(KnownVersions.EVENT_HOLDS);
+        boolean isTooEarly = found.isEnabled() && !metadata.hasReached(KnownVersions.RELEASE_0_4);
         String obstacle = isTooEarly
-                ? "a tier in a bucket with versioning needs cluster version " + KnownVersions.EVENT_HOLDS
+                ? "a tier in a bucket with versioning needs cluster version " + KnownVersions.RELEASE_0_4
                 : found.obstacle();
         if (obstacle.isEmpty()) {
             return asConfigured(defined, tier.withVersioned(found.isEnabled()));
@@ -187,7 +187,7 @@ public final class Tiers implements Measured {
     }
 
     private boolean hasNewLocks() throws RefusedException, RequestException {
-        if (metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+        if (metadata.hasReached(KnownVersions.RELEASE_0_4)) {
             for (GroupId group : maps.get().bucketGroups()) {
                 if (!metadata.query(group, WaitingLock.OLDEST).revisits().isEmpty()) {
                     return true;
@@ -214,7 +214,7 @@ public final class Tiers implements Measured {
 
     /** Makes this cluster the owner of a tier. The objects that are already there and that the metadata do not name are held. */
     public void claim(StorageClass defined, boolean rescue) throws RefusedException, RemoteException, RequestException {
-        if (metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+        if (metadata.hasReached(KnownVersions.RELEASE_0_4)) {
             redefine(defined, withFoundVersioning(defined, true));
         }
         writeClaim(defined, rescue);
@@ -331,7 +331,7 @@ public final class Tiers implements Measured {
 
     /** Lets operators see that moves into or out of some classes fail. The upkeep of each class ends that. */
     public void noteFailedMove(Set<VolumeId> ids, String problem) throws RefusedException, RequestException {
-        if (ids.isEmpty() || !metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+        if (ids.isEmpty() || !metadata.hasReached(KnownVersions.RELEASE_0_4)) {
             return;
         }
         TierState.FailedMove now = new TierState.FailedMove(metadata.idClock().millis(), problem);
@@ -365,7 +365,7 @@ public final class Tiers implements Measured {
      */
     public TierUsage usage(long id) throws RefusedException, RequestException {
         TierUsage sum = TierUsage.NONE;
-        if (metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             for (GroupId group : maps.get().bucketGroups()) {
                 sum = sum.plus(metadata.query(group, new TierQuery.GetTierUsage(id)));
             }

@@ -31,7 +31,7 @@ public record WaitingLock(String name, Duration waited) {
     /** The oldest lock in those of the groups that answer; null unless it has waited too long. No job takes part in the answer. */
     public static @Nullable WaitingLock overdue(MetadataService metadata, List<GroupId> groups)
             throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_4)) {
             return null;
         }
         List<Revisit> oldest = metadata.survey().ask(groups, _ -> OLDEST).values().stream()

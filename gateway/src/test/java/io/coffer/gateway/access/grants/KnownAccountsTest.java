@@ -96,7 +96,7 @@ class KnownAccountsTest {
 
     @Test
     void namedAccountsAreFoundWithoutTheListOfAll() throws Exception {
-        for (int version = KnownVersions.FIRST + 1; version <= KnownVersions.DISK_FAULTS; version++) {
+        for (int version = KnownVersions.FIRST + 1; version <= KnownVersions.RELEASE_0_3; version++) {
             group.tell(new ClusterCommand.RaiseClusterVersion(version));
         }
         group.given().account(BEN);

@@ -90,7 +90,7 @@ final class AdminAuditTest extends AdminFixture {
 
     @Test
     void documentsAndSwitchesAreRecorded() {
-        for (int version = group.version(GroupId.SYSTEM) + 1; version <= KnownVersions.PROFILES; version++) {
+        for (int version = group.version(GroupId.SYSTEM) + 1; version <= KnownVersions.RELEASE_0_2; version++) {
             group.tell(new ClusterCommand.RaiseClusterVersion(version));
         }
         String policy = "{\"Statement\":[{\"Sid\":\"a\",\"Effect\":\"Allow\",\"Action\":\"s3:*\","

@@ -166,7 +166,7 @@ final class AdminClusterTest extends AdminFixture {
 
     @Test
     void aDiskIsGivenToAnotherNodeUnlessItsOwnIsUsingIt() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         group.given().node(new Node(node(1), "site/rack/one", ""));
         group.given().node(new Node(node(2), "site/rack/two", ""));
         group.given().disk(new Disk(disk(1), node(1), "/a", Disk.State.HEALTHY, 100, 50));
@@ -302,7 +302,7 @@ final class AdminClusterTest extends AdminFixture {
     }
 
     private void metaservers(int last) {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         for (int i = 5; i <= last; i++) {
             group.tell(new NodeCommand.RegisterNode(
                     new Node(node(i), Node.Role.METASERVER, "n" + i, "s/r/h" + i, "h:1", "h:2", Node.State.UP, false)));

@@ -43,7 +43,7 @@ final class AdminDomainsTest extends AdminFixture {
     void makeABucketAndFinishTheUpgrade() {
         group.given().bucket("site", ROOT);
         refused(add(WWW), 409, "UpgradeUnfinished");
-        for (int version = group.version(GroupId.SYSTEM) + 1; version <= KnownVersions.PROFILES; version++) {
+        for (int version = group.version(GroupId.SYSTEM) + 1; version <= KnownVersions.RELEASE_0_2; version++) {
             group.tell(new ClusterCommand.RaiseClusterVersion(version));
         }
     }

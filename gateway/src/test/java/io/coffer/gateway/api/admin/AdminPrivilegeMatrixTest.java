@@ -392,7 +392,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
         List<Who> callers = withBrowsers(callers());
         String target = key("'account':'lab','user':'ann'").id();
         group.given().bucket("lab-data", idOf("lab"));
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         call(
                 "POST accounts/lab/users/ann/ssh-keys {'publicKey':'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIP2z7Xetty+CSSwqojVxqXcA2LVyhStM8rmObDE4AtQ1'}");
         group.intercept(Interceptor.failing(new RefusedException(Refusal.NO_SPACE, "frozen"))

@@ -112,7 +112,7 @@ final class AdminProtectionTest extends AdminFixture {
     @Test
     void aPolicyForSomeSitesNeedsTheirVersionAndKeepsThem() {
         String definition = json("{'name':'home','sites':' s '}");
-        for (int version = 2; version < KnownVersions.PROFILES; version++) {
+        for (int version = 2; version < KnownVersions.RELEASE_0_2; version++) {
             group.tell(new ClusterCommand.RaiseClusterVersion(version));
         }
         assertRefused(run("POST", POLICIES, definition), 409, "UpgradeUnfinished", "for some sites need version 5");
@@ -168,12 +168,12 @@ final class AdminProtectionTest extends AdminFixture {
     @Test
     void aSchemeForEachSiteNeedsItsVersionAndItsSites() {
         String definition = json("{'name':'both','large':'s:3,t:2:async'}");
-        for (int version = 2; version < KnownVersions.DISK_FAULTS; version++) {
+        for (int version = 2; version < KnownVersions.RELEASE_0_3; version++) {
             group.tell(new ClusterCommand.RaiseClusterVersion(version));
         }
         assertRefused(
                 run("POST", POLICIES, definition), 409, "UpgradeUnfinished", "schemes for each site need version 6");
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         assertRefused(run("POST", POLICIES, definition), 400, "InvalidArgument", "no dataserver is in site 't'");
         assertRefused(
                 run("GET", POLICIES + "/S3T2/plan", ""),

@@ -45,7 +45,7 @@ final class AdminSessionsTest extends TenantsFixture {
 
     @BeforeEach
     void makePeople() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         ann = user("lab", "ann", "none");
         call("PUT accounts/lab/users/ann/password {'password':'first-password'}");
         call("PUT accounts/lab/password {'password':'root-password'}");

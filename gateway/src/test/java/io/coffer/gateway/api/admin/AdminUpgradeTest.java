@@ -148,7 +148,7 @@ final class AdminUpgradeTest extends AdminFixture {
     void theCheckNamesTheRulesThatMoveLockedVersionsToATier() throws Exception {
         cluster(node(4, Node.Role.DATASERVER, Node.State.UP), KnownVersions.OWN);
         group.given().group(new MetadataGroup(GroupId.ONLY_BUCKETS, List.of(id(1), id(2), id(3))));
-        for (int next = KnownVersions.FIRST + 1; next <= KnownVersions.DISK_FAULTS; next++) {
+        for (int next = KnownVersions.FIRST + 1; next <= KnownVersions.RELEASE_0_3; next++) {
             group.tell(new ClusterCommand.RaiseClusterVersion(next));
             group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(next));
         }

@@ -135,7 +135,7 @@ final class BackupOperationsTest extends AdminFixture {
                 run("PUT", "/v1/backup/schedule", HOURLY.replace("}", ",\"authorities\":\"pem\"}")),
                 409,
                 "UpgradeUnfinished");
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         ok("POST", "/v1/backup", "{\"location\":\"s3://b\",\"sessionToken\":\"token\"}");
         assertThat(job().order().sessionToken()).isEqualTo("token");
 

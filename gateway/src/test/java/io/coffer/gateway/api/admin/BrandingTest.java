@@ -19,7 +19,7 @@ final class BrandingTest extends AdminFixture {
             "<svg xmlns='http://www.w3.org/2000/svg' xmlns:x='http://www.w3.org/1999/xlink'>%s</svg>";
 
     private void finishTheUpgrade() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
     }
 
     private FakeExchange put(String field, String value) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 final class ConsoleValuesFormatTest extends AdminFixture {
     @BeforeEach
     void finishTheUpgrade() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
     }
 
     @Test

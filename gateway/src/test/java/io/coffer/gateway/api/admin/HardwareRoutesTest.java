@@ -110,7 +110,7 @@ final class HardwareRoutesTest extends AdminFixture {
 
     @Test
     void beforeTheUpgradeIsFinishedDrivesAreShownButNotStored() throws Exception {
-        assertThat(group.version(GroupId.SYSTEM)).isLessThan(KnownVersions.DISK_FAULTS);
+        assertThat(group.version(GroupId.SYSTEM)).isLessThan(KnownVersions.RELEASE_0_3);
         health.hardware().recordDrives();
         assertThat(first("disks").get("serial").asString()).isEqualTo("Z1Z0");
         map(Node.State.DOWN, Disk.State.HEALTHY);

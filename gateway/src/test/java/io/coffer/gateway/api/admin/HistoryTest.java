@@ -45,8 +45,8 @@ final class HistoryTest extends AdminFixture {
     }
 
     private History gateway() {
-        if (group.version(GroupId.SYSTEM) < KnownVersions.DISK_FAULTS) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        if (group.version(GroupId.SYSTEM) < KnownVersions.RELEASE_0_3) {
+            group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         }
         return new History(metadata, new ClusterMapCache(metadata, clock), clock, new SecureRandom());
     }

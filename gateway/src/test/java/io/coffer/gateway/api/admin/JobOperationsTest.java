@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 final class JobOperationsTest extends AdminFixture {
     @BeforeEach
     void finishTheUpgrade() throws Exception {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
     }
 
     private void reports(String name, Node.State liveness, String state, long done) throws Exception {

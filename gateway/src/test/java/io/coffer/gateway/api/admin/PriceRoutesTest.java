@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The clock stands in November 2023. */
 final class PriceRoutesTest extends TenantsFixture {
     private void finishTheUpgrade() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
     }
 
     @Test

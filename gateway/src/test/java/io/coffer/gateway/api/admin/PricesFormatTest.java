@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 final class PricesFormatTest extends TenantsFixture {
     @Test
     void eachListIsALine() throws Exception {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         JsonNode later = call("PUT prices/2024-01 {'currency':'krw','unit':'tb'}");
         JsonNode earlier = call("""
                 PUT prices/2023-11 {'currency':'EUR','storage':'0.020','reads':'.00000001','writes':'2','lists':'3',

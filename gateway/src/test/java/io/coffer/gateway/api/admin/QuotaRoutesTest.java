@@ -32,8 +32,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class QuotaRoutesTest extends TenantsFixture {
     @BeforeEach
     void fillABucket() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
-        group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+        group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_3));
         group.given().object(group.given().bucket("lab-data", idOf("lab")), "k", 90);
     }
 
@@ -57,8 +57,8 @@ final class QuotaRoutesTest extends TenantsFixture {
     }
 
     private void finishUpgrade() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.EVENT_HOLDS));
-        group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
+        group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RateLimitRoutesTest extends TenantsFixture {
     @BeforeEach
     void makeABucket() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         group.given().bucket("lab-data", idOf("lab"));
     }
 

@@ -34,7 +34,7 @@ final class RemoteBucketsTest extends AdminFixture {
         other = accounts.createAccount("other", "").id();
         group.given().bucket("ones", one);
         group.given().bucket("others", other);
-        raiseTo(KnownVersions.DISK_FAULTS);
+        raiseTo(KnownVersions.RELEASE_0_3);
         define("west", "https://s3.west.test");
     }
 
@@ -73,7 +73,7 @@ final class RemoteBucketsTest extends AdminFixture {
         replicate("others", COPY);
         refused(run("PUT", "/v1/remotes/west/buckets/copy", "{\"accounts\":\"one\"}"), 409, "UpgradeUnfinished");
         assertThat(ok("GET", "/v1/remote-buckets", "").get("items")).isEmpty();
-        raiseTo(KnownVersions.EVENT_HOLDS);
+        raiseTo(KnownVersions.RELEASE_0_4);
 
         replications.remove(group.bucket("ones"), COPY);
 
@@ -89,7 +89,7 @@ final class RemoteBucketsTest extends AdminFixture {
 
     @Test
     void aClaimHoldsUnderEveryNameOfTheBucket() throws Exception {
-        raiseTo(KnownVersions.EVENT_HOLDS);
+        raiseTo(KnownVersions.RELEASE_0_4);
         define("again", "http://S3.West.test.:80");
         define("east", "https://s3.west.test:9000");
         owners.claim(one, COPY);
@@ -106,7 +106,7 @@ final class RemoteBucketsTest extends AdminFixture {
 
     @Test
     void ofTwoSimultaneousClaimsOneSucceeds() throws Exception {
-        raiseTo(KnownVersions.EVENT_HOLDS);
+        raiseTo(KnownVersions.RELEASE_0_4);
         owners.prepare();
         AtomicBoolean overtaken = new AtomicBoolean();
 
@@ -124,7 +124,7 @@ final class RemoteBucketsTest extends AdminFixture {
     @Test
     void anOperatorAssignsAndFreesABucket() throws Exception {
         replicate("ones", COPY);
-        raiseTo(KnownVersions.EVENT_HOLDS);
+        raiseTo(KnownVersions.RELEASE_0_4);
         String route = "/v1/remotes/west/buckets/copy";
         refused(run("PUT", route, "{\"accounts\":\"*\"}"), 400, "InvalidArgument");
         refused(run("PUT", "/v1/remotes/pair/buckets/copy", "{\"accounts\":\"one\"}"), 400, "InvalidArgument");

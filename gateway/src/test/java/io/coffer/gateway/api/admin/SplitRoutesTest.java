@@ -62,7 +62,7 @@ final class SplitRoutesTest extends TenantsFixture {
 
     private void makeUpgradedCluster() {
         makeCluster();
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
     }
 
     private FakeExchange split(String key) {
@@ -218,8 +218,8 @@ final class SplitRoutesTest extends TenantsFixture {
     }
 
     private void finishUpgrade() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.EVENT_HOLDS));
-        group.tell(FIRST, new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
+        group.tell(FIRST, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
     }
 
     @Test

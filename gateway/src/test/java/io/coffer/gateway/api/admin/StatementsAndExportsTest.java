@@ -29,7 +29,7 @@ final class StatementsAndExportsTest extends TenantsFixture {
 
     @BeforeEach
     void setPrices() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         at("2024-02-01T00:00:00Z");
         call("""
                 PUT prices/2024-02 {'currency':'EUR','storage':'0.02','policies':{'ec-4+2':'0.01'},

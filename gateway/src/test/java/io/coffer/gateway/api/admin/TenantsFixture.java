@@ -22,7 +22,7 @@ abstract class TenantsFixture extends AdminFixture {
 
     @BeforeEach
     void makeTenants() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.PROFILES));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_2));
         call("POST tenants {'name':'campus'}");
         call("POST tenants {'name':'mall'}");
         call("POST accounts {'name':'lab','tenant':'campus'}");

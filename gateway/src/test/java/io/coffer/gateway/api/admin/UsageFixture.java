@@ -34,8 +34,8 @@ abstract class UsageFixture extends TenantsFixture {
             new StorageSampler(metadata, new ClusterMapCache(metadata, clock), "replica-3", clock);
 
     void upgrade() throws RequestException {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
-        assertThat(impatient.hasReached(KnownVersions.DISK_FAULTS)).isTrue();
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+        assertThat(impatient.hasReached(KnownVersions.RELEASE_0_3)).isTrue();
     }
 
     TrafficRecorder recorder(InstantSource own) {

@@ -90,7 +90,7 @@ class VerifyOperationsTest extends AdminFixture {
 
     @Test
     void oneBackgroundVerificationRunsAtATime() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         refused(run("POST", "/v1/verification", "{\"parallel\":17}"), 400, "InvalidArgument");
         refused(run("POST", "/v1/verification", "{\"days\":0}"), 400, "InvalidArgument");
         refused(run("POST", "/v1/verification", "{\"bucket\":\"nothing\"}"), 404, "NoSuchBucket");

@@ -111,7 +111,7 @@ class IamMatrixTest extends IamFixture {
     private String madeKey = "";
 
     IamMatrixTest() {
-        for (int version = KnownVersions.IDENTITIES + 1; version <= KnownVersions.DISK_FAULTS; version++) {
+        for (int version = KnownVersions.IDENTITIES + 1; version <= KnownVersions.RELEASE_0_3; version++) {
             group.tell(new ClusterCommand.RaiseClusterVersion(version));
             group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
         }

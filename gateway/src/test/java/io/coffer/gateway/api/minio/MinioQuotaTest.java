@@ -30,7 +30,7 @@ final class MinioQuotaTest {
     private static final long NONE = QuotaLimits.UNLIMITED;
 
     @AutoClose
-    private final MinioFixture store = new MinioFixture(KnownVersions.DISK_FAULTS);
+    private final MinioFixture store = new MinioFixture(KnownVersions.RELEASE_0_3);
 
     @Test
     void theSizeIsSetShownAndCleared() throws Exception {

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Suite.CI)
 final class MinioRightsTest {
     @AutoClose
-    private final MinioFixture store = new MinioFixture(KnownVersions.DISK_FAULTS);
+    private final MinioFixture store = new MinioFixture(KnownVersions.RELEASE_0_3);
 
     /** @param body sealed if it begins with an exclamation mark */
     record Case(String action, String call, String body) {

@@ -55,7 +55,7 @@ class SftpUploadsTest {
     @BeforeEach
     void start() {
         for (int version = store.metadata.version(GroupId.SYSTEM) + 1;
-                version <= KnownVersions.EVENT_HOLDS;
+                version <= KnownVersions.RELEASE_0_4;
                 version++) {
             store.metadata.tell(new ClusterCommand.RaiseClusterVersion(version));
         }

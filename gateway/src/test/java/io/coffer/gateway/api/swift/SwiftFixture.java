@@ -31,7 +31,7 @@ abstract class SwiftFixture {
 
     @BeforeEach
     void start() throws Exception {
-        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         store.gateway = store.newGateway();
         store.gateway
                 .addresses()

@@ -128,7 +128,7 @@ abstract class DeliveryFixture {
     void makeBucket() throws Exception {
         AccountId root = new AccountId("000000000001");
         group.given().account(new Account(root, "f".repeat(64), "root", "", true, true, 0));
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.PROFILES));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_2));
         first.accounts().ensureRootKey(root, ROOT.id(), ROOT.secret());
         asRoot("POST tenants {'name':'campus'}");
         String id = asRoot("POST accounts {'name':'lab','tenant':'campus'}")

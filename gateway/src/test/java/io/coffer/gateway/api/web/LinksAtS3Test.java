@@ -97,7 +97,7 @@ final class LinksAtS3Test extends DeliveryFixture {
 
     @Test
     void aListingIsOpenOnlyWhereItsCreatorMayList() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         aSecondPasses();
         Key reader = user("reader", """
                 {'Effect':'Allow','Action':['s3:GetObject','s3:ListBucket'],'Resource':'*'},
@@ -130,7 +130,7 @@ final class LinksAtS3Test extends DeliveryFixture {
         put("ab/three.txt", "three");
         String create = "POST buckets/media/delivery/links {'prefix':'a/','listing':true}";
         says(admin(lab, create), 409, "UpgradeUnfinished");
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         aSecondPasses();
         String folder = linkAtS3("'prefix':'a/','listing':true");
 

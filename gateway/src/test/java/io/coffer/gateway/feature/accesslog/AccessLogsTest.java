@@ -398,8 +398,8 @@ class AccessLogsTest {
 
     @Test
     void linesThatDoNotFitTheQuotaOfTheTargetAreDropped() throws Exception {
-        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
-        store.metadata.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.DISK_FAULTS));
+        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+        store.metadata.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_3));
         MetadataService metadata = new MetadataService(store.metadata, InstantSource.system(), Random::new, INTERVAL);
         new Quotas(metadata, new BucketService(metadata, new BucketCache(metadata, InstantSource.system())))
                 .set(

@@ -27,7 +27,7 @@ abstract class AcmeFixture {
     final AcmeLedger ledger = new AcmeLedger(metadata);
 
     void finishTheUpgrade() {
-        for (int version = group.version(GroupId.SYSTEM) + 1; version <= KnownVersions.DISK_FAULTS; version++) {
+        for (int version = group.version(GroupId.SYSTEM) + 1; version <= KnownVersions.RELEASE_0_3; version++) {
             group.tell(new ClusterCommand.RaiseClusterVersion(version));
         }
     }

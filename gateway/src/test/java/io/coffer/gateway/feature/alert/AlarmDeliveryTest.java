@@ -95,7 +95,7 @@ class AlarmDeliveryTest {
     @BeforeEach
     void finishUpgrade(TestInfo test) {
         if (!test.getDisplayName().startsWith("duringAnUpgrade")) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+            group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
             group.forgetCalls();
         }
     }
@@ -244,7 +244,7 @@ class AlarmDeliveryTest {
         raise(DOWN);
         pass(20);
         assertThat(group.commands()).isEmpty();
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         pass(1);
         first.delivery = first.start();
         pass(20);

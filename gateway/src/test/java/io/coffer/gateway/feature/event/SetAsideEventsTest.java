@@ -111,8 +111,8 @@ class SetAsideEventsTest {
             }
         });
         hook.start();
-        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.EVENT_HOLDS));
-        groups.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
+        groups.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
         groups.given().bucket("bucket", new AccountId("000000000001"));
         ByteBuffer rules =
                 EventRules.of(bucket(), List.of(new EventRules.Placed(0, RULE))).encode();

@@ -95,8 +95,8 @@ class SplitEventsTest {
 
     @BeforeEach
     void createBucket() {
-        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
-        groups.tell(PARENT, new RaiseGroupVersion(KnownVersions.DISK_FAULTS));
+        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+        groups.tell(PARENT, new RaiseGroupVersion(KnownVersions.RELEASE_0_3));
         groups.given().bucket("bucket", new AccountId("000000000001"));
     }
 

@@ -67,11 +67,11 @@ class InventoriesTest {
 
     @BeforeEach
     void createBuckets() {
-        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.EVENT_HOLDS));
+        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
         owner.ok("PUT", "/data", "");
         owner.ok("PUT", "/reports", "");
         GroupId group = store.metadata.bucket("reports").partitions().getFirst().group();
-        for (int version = store.metadata.version(group) + 1; version <= KnownVersions.EVENT_HOLDS; version++) {
+        for (int version = store.metadata.version(group) + 1; version <= KnownVersions.RELEASE_0_4; version++) {
             store.metadata.tell(group, new RaiseGroupVersion(version));
         }
     }

@@ -114,10 +114,10 @@ final class QuotasSim {
             metadata = new MetadataService(groups, clock, () -> ids, Duration.ofSeconds(10));
             service = new BucketService(metadata, new BucketCache(metadata, clock));
             quotas = new Quotas(metadata, service);
-            groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+            groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
             for (int group = 1; group <= 3; group++) {
                 groups.given().group(new MetadataGroup(new GroupId(group), List.of()));
-                groups.tell(new GroupId(group), new RaiseGroupVersion(KnownVersions.DISK_FAULTS));
+                groups.tell(new GroupId(group), new RaiseGroupVersion(KnownVersions.RELEASE_0_3));
             }
             TENANTS.forEach(name -> groups.tell(new IdentityCommand.PutTenant(new Tenant(name, "", true, 0), true)));
             for (AccountId id : ACCOUNTS) {

@@ -54,9 +54,9 @@ class ReplicationRightsTest {
 
     @BeforeEach
     void createBuckets() {
-        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         for (int version = store.metadata.version(GroupId.ONLY_BUCKETS) + 1;
-                version <= KnownVersions.DISK_FAULTS;
+                version <= KnownVersions.RELEASE_0_3;
                 version++) {
             store.metadata.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
         }

@@ -111,8 +111,8 @@ final class SimulatedSite implements AutoCloseable {
         groups = new MemoryMetadata(clock::millis);
         Random random = new Random(seed);
         metadata = new MetadataService(groups, clock, () -> random, Duration.ofSeconds(10));
-        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
-        groups.tell(GROUP, new RaiseGroupVersion(KnownVersions.DISK_FAULTS));
+        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+        groups.tell(GROUP, new RaiseGroupVersion(KnownVersions.RELEASE_0_3));
         // Each site has other bucket ids, as the identities of real clusters differ.
         for (int i = name.charAt(name.length() - 1); i > '0'; i--) {
             groups.given().bucket("unused" + i, OWNER);
@@ -159,8 +159,8 @@ final class SimulatedSite implements AutoCloseable {
     }
 
     void finishUpgrade() {
-        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.EVENT_HOLDS));
-        groups.tell(GROUP, new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
+        groups.tell(GROUP, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
     }
 
     private void live() {

@@ -183,7 +183,7 @@ class RewrapperTest {
 
     @Test
     void noOldSealSurvivesInGroupsThatForkMeanwhile() throws Exception {
-        for (int version = 2; version <= KnownVersions.DISK_FAULTS; version++) {
+        for (int version = 2; version <= KnownVersions.RELEASE_0_3; version++) {
             groups.tell(new ClusterCommand.RaiseClusterVersion(version));
             groups.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
         }

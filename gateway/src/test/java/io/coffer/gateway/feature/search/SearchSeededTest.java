@@ -158,8 +158,8 @@ final class SearchSeededTest {
     @MethodSource("seeds")
     void searchesAgreeWithTheModel(long seed) throws Exception {
         random = new SplittableRandom(seed);
-        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
-        groups.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.DISK_FAULTS));
+        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+        groups.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(KnownVersions.RELEASE_0_3));
         groups.given().bucket(BUCKET, TestGroup.OWNER);
         if (seed % 2 == 0) {
             buckets.set(bucket(), new BucketSetting.Versions(Versioning.ENABLED));

@@ -126,7 +126,7 @@ final class UsageScaleTest {
     @Test
     void aMonthOfManyBucketsIsReportedCompletely() throws Exception {
         try (groups) {
-            metadata.submit(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+            metadata.submit(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
             List<Meter> meters = new ArrayList<>();
             for (int i = 0; i < BUCKETS; i++) {
                 meters.add(createBucket(i));

@@ -38,7 +38,7 @@ class LostVolumesTest extends ShelvedObjects {
     private final LostVolumes volumes = verifier.lostVolumes();
 
     LostVolumesTest() {
-        super(KnownVersions.DISK_FAULTS);
+        super(KnownVersions.RELEASE_0_3);
     }
 
     private void register(Member member, String path, Disk.State state) {

@@ -42,7 +42,7 @@ class SplitVerifyTest extends ShelvedObjects {
             new Verifier.Budget(Duration.ofHours(1), 1000));
 
     SplitVerifyTest() {
-        super(KnownVersions.DISK_FAULTS);
+        super(KnownVersions.RELEASE_0_3);
     }
 
     private void once(Class<?> message, Runnable action) {

@@ -31,7 +31,7 @@ class VerificationsTest extends ShelvedObjects {
     private int steps = 1;
 
     VerificationsTest() {
-        super(KnownVersions.DISK_FAULTS);
+        super(KnownVersions.RELEASE_0_3);
     }
 
     @ParameterizedTest

@@ -36,11 +36,11 @@ class CompressibilityTest {
 
     @Test
     void itTakesTheSwitchAndAFinishedUpgrade() throws Exception {
-        raiseTo(KnownVersions.PROFILES - 1);
+        raiseTo(KnownVersions.RELEASE_0_2 - 1);
         assertThat(Compressibility.isWorthTrying(ON, ObjectAttributes.EMPTY, metadata))
                 .isFalse();
 
-        raiseTo(KnownVersions.PROFILES);
+        raiseTo(KnownVersions.RELEASE_0_2);
         assertThat(Compressibility.isWorthTrying(ON, ObjectAttributes.EMPTY, metadata))
                 .isTrue();
         assertThat(Compressibility.isWorthTrying(Switches.DEFAULT, ObjectAttributes.EMPTY, metadata))
@@ -58,7 +58,7 @@ class CompressibilityTest {
             text/plain                | identity, GZip | false
             """)
     void whatItsHeadersShowToBeCompressedIsNotTried(String type, String encoding, boolean tried) throws Exception {
-        raiseTo(KnownVersions.PROFILES);
+        raiseTo(KnownVersions.RELEASE_0_2);
         ObjectAttributes attributes =
                 new ObjectAttributes(Map.of("content-type", type, "content-encoding", encoding), Map.of());
 

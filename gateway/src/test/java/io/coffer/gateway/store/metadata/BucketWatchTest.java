@@ -71,14 +71,14 @@ final class BucketWatchTest {
 
     @Test
     void oneQueryConfirmsAllBuckets() throws Exception {
-        begin(KnownVersions.DISK_FAULTS);
+        begin(KnownVersions.RELEASE_0_3);
         serveFor(4000);
         assertThat(calls.get()).isBetween(5, 10);
     }
 
     @Test
     void aChangedBucketIsLookedUpAgainAndNoOther() throws Exception {
-        begin(KnownVersions.DISK_FAULTS);
+        begin(KnownVersions.RELEASE_0_3);
         serveFor(2000);
         change("bucket-1");
         calls.set(0);
@@ -89,7 +89,7 @@ final class BucketWatchTest {
 
     @Test
     void theAnswerThatConfirmsTheKeysConfirmsTheBucketsAsOfItsTime() throws Exception {
-        begin(KnownVersions.DISK_FAULTS);
+        begin(KnownVersions.RELEASE_0_3);
         serveFor(2000);
         long revision = service.identityLog().ask(-1).changes().revision();
         service.identityLog().ask(revision);
@@ -108,7 +108,7 @@ final class BucketWatchTest {
 
     @Test
     void aNewLayoutArrives() throws Exception {
-        begin(KnownVersions.DISK_FAULTS);
+        begin(KnownVersions.RELEASE_0_3);
         metadata.splits().cut("bucket-1", "m");
         serveFor(1200);
         assertThat(buckets.getCached("bucket-1").partitions()).hasSize(2);
@@ -116,7 +116,7 @@ final class BucketWatchTest {
 
     @Test
     void withoutAnswersOfTheWatchNoBucketIsOlderThanASecond() throws Exception {
-        begin(KnownVersions.DISK_FAULTS);
+        begin(KnownVersions.RELEASE_0_3);
         buckets.watch.follow();
         change("bucket-1");
         now.addAndGet(1000);
@@ -125,7 +125,7 @@ final class BucketWatchTest {
 
     @Test
     void aChangeBeforeAGapInTheLogIsNotMissed() throws Exception {
-        begin(KnownVersions.DISK_FAULTS);
+        begin(KnownVersions.RELEASE_0_3);
         change("bucket-1");
         for (int i = 0; i < 2600; i++) {
             change("bucket-2");
@@ -136,7 +136,7 @@ final class BucketWatchTest {
 
     @Test
     void anEarlierClusterVersionDoesNotLogBuckets() throws Exception {
-        begin(KnownVersions.DISK_FAULTS - 1);
+        begin(KnownVersions.RELEASE_0_3 - 1);
         change("bucket-1");
         serveFor(1200);
         assertCurrent("bucket-1");
@@ -144,7 +144,7 @@ final class BucketWatchTest {
 
     @Test
     void anIdleGatewayStopsAsking() throws Exception {
-        begin(KnownVersions.DISK_FAULTS);
+        begin(KnownVersions.RELEASE_0_3);
         for (int i = 0; i < 10; i++) {
             buckets.watch.follow();
         }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 final class PartCopyQuotaTest extends ObjectDataFixture {
     @Test
     void aPartCopyThatCannotFitIsRefusedBeforeItsSourceIsRead() throws Exception {
-        for (int version = 2; version <= KnownVersions.DISK_FAULTS; version++) {
+        for (int version = 2; version <= KnownVersions.RELEASE_0_3; version++) {
             group.tell(new ClusterCommand.RaiseClusterVersion(version));
             group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
         }

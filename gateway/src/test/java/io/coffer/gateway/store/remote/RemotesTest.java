@@ -30,7 +30,7 @@ final class RemotesTest {
 
     @BeforeEach
     void upgrade() throws Exception {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
     }
 
     @Test

@@ -65,6 +65,6 @@ public final class AccountIndexes {
     }
 
     private static boolean exist(Transaction tx) {
-        return ClusterVersionRules.hasReached(tx, KnownVersions.DISK_FAULTS);
+        return ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_3);
     }
 }

@@ -258,7 +258,7 @@ public final class BucketRules {
     }
 
     private static void noteChange(Transaction tx, Bucket bucket) {
-        if (ClusterVersionRules.hasReached(tx, KnownVersions.DISK_FAULTS)) {
+        if (ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_3)) {
             ChangeLog.note(tx, Subjects.ofNamedBucket(bucket.owner(), bucket.qualifiedName()));
         }
     }

@@ -50,7 +50,7 @@ public final class PartitionRules {
                 throw new RefusedException(Refusal.INVALID_ARGUMENT, "the partition is planned for another group");
             }
             RenameUse renames =
-                    ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS) ? RenameUse.NONE : RenameUse.UNKNOWN;
+                    ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4) ? RenameUse.NONE : RenameUse.UNKNOWN;
             tx.put(
                     BucketRows.PARTITIONS,
                     row,
@@ -89,9 +89,9 @@ public final class PartitionRules {
 
     /** Raises the version of a bucket group. From version 7 on, its allowances also count the entries that it has already. */
     public static Reply raiseVersion(Transaction tx, int version) {
-        boolean counted = ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS);
+        boolean counted = ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4);
         Reply reply = ClusterVersionRules.raise(tx, version);
-        if (!counted && version >= KnownVersions.EVENT_HOLDS) {
+        if (!counted && version >= KnownVersions.RELEASE_0_4) {
             for (StoredPartition stored : tx.all(BucketRows.PARTITIONS, new byte[0])) {
                 if (!stored.gone() && !stored.settings().quotas().isEmpty()) {
                     long entries =

@@ -63,7 +63,7 @@ public final class PartitionScope {
 
     /** Records that a client relies on an operation that is atomic only within a partition. Automatic cuts then need the owner's consent. */
     public void noteRename() {
-        if (partition.renames() != RenameUse.SEEN && ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS)) {
+        if (partition.renames() != RenameUse.SEEN && ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4)) {
             tx.put(
                     BucketRows.PARTITIONS,
                     Keys.partition(partition.partition().id()),

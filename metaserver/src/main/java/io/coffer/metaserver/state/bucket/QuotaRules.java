@@ -79,7 +79,7 @@ public final class QuotaRules {
         }
         if (limits.stored().entries() == QuotaLimits.UNSTATED
                 && !limits.isUnlimited()
-                && ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS)) {
+                && ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4)) {
             limits = limits.withEntries(
                     old.isUnlimited() ? QuotaLimits.AUTOMATIC : old.stored().entries());
         }

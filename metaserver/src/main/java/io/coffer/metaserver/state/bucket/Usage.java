@@ -121,7 +121,7 @@ public record Usage(
 
     /** The use that quotas count in a group. */
     public Quantity charge(Reader group) {
-        return ClusterVersionRules.hasReached(group, KnownVersions.EVENT_HOLDS)
+        return ClusterVersionRules.hasReached(group, KnownVersions.RELEASE_0_4)
                 ? quantity().withEntries(rows() + surplusParts)
                 : quantity();
     }

@@ -67,7 +67,7 @@ public final class ClusterQueries {
 
     private static List<Long> setbacks(Reader reader, Volume volume) {
         GroupFormat format = reader.get(Tables.FORMAT, Tables.FORMAT_ROW);
-        if (format == null || format.version() < KnownVersions.DISK_FAULTS) {
+        if (format == null || format.version() < KnownVersions.RELEASE_0_3) {
             return List.of();
         }
         List<Long> setbacks = new ArrayList<>();

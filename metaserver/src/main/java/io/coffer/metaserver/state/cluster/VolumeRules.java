@@ -170,7 +170,7 @@ public final class VolumeRules {
     }
 
     private static Member withMissedWrites(Transaction tx, Member member) {
-        return ClusterVersionRules.hasReached(tx, KnownVersions.DISK_FAULTS) ? member.withMissedWrites() : member;
+        return ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_3) ? member.withMissedWrites() : member;
     }
 
     /** A plan from before the drain began must not put a member on a disk that an operator has seen empty. */
@@ -298,7 +298,7 @@ public final class VolumeRules {
     }
 
     private static void countSetback(Transaction tx, VolumeId volume, int index) {
-        if (ClusterVersionRules.hasReached(tx, KnownVersions.DISK_FAULTS)) {
+        if (ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_3)) {
             tx.put(ClusterRows.SLOT_SETBACKS, ClusterRows.slotSetbacks(volume, index), setbacks(tx, volume, index) + 1);
         }
     }

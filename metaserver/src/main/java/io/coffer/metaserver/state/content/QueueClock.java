@@ -43,7 +43,7 @@ public final class QueueClock {
      */
     public static void advance(Transaction tx, long groupMicros, long stampMicros, OptionalLong watchedMicros) {
         if (groupMicros - stampMicros < STALLED_MICROS
-                || !ClusterVersionRules.hasReached(tx, KnownVersions.DISK_FAULTS)) {
+                || !ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_3)) {
             return;
         }
         long ticked = groupMicros - number(tx, ReclaimRows.STALLED_CLOCK);

@@ -101,7 +101,7 @@ public final class RewriteRows {
     /** Counts a new extent of a bucket if it is short enough to be packed under some policy. */
     public static void countExtent(Transaction tx, BucketId bucket, ExtentSlice slice) {
         if (slice.extentLength() < (long) ProtectionScheme.MAX_DATA * BlockChecksums.BLOCK_SIZE
-                && ClusterVersionRules.hasReached(tx, KnownVersions.DISK_FAULTS)) {
+                && ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_3)) {
             countChange(tx, bucket);
         }
     }

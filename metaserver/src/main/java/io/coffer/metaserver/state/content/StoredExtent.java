@@ -108,7 +108,7 @@ public record StoredExtent(
 
     /** Whether the rows of a group tell replaced bytes from deleted ones. */
     public static boolean tellsReplaced(Transaction tx) {
-        return ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS);
+        return ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4);
     }
 
     /** Whether all bytes that a backup with this mark may name have later copies. A pack may still hold objects that were deleted since. */

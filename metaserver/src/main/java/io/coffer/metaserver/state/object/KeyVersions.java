@@ -191,7 +191,7 @@ public final class KeyVersions {
     private void log(ObjectChange.Kind kind, StoredVersion version, long restoredUntilMillis) {
         if (scope.partition().logged()) {
             boolean namesClass = (kind == ObjectChange.Kind.CLASS_SET || kind == ObjectChange.Kind.RESTORE_COMPLETED)
-                    && ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS);
+                    && ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4);
             String type = version.attributes().headers().getOrDefault("content-type", "");
             BucketLog.append(
                     tx,

@@ -132,7 +132,7 @@ public final class LockRules {
     /** Whether a lock keeps the bytes of its version from moving to a place that is less safe. */
     public static boolean bindsBytes(Reader reader, VersionLock lock, long lockMillis) {
         return lock.forbidsDeletion(lockMillis, false)
-                && ClusterVersionRules.hasReached(reader, KnownVersions.EVENT_HOLDS);
+                && ClusterVersionRules.hasReached(reader, KnownVersions.RELEASE_0_4);
     }
 
     /** Called before a version goes, for whatever reason. */

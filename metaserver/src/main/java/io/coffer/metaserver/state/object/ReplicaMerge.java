@@ -74,7 +74,7 @@ final class ReplicaMerge {
      * version does. Only merges with an effect are passed on, so the traffic ends.
      */
     private static boolean relays(PartitionScope scope) {
-        return ClusterVersionRules.hasReached(scope.tx(), KnownVersions.EVENT_HOLDS)
+        return ClusterVersionRules.hasReached(scope.tx(), KnownVersions.RELEASE_0_4)
                 && BucketLog.countConsumers(scope.tx(), scope.bucket(), ReplicationDestination.CONSUMER_PREFIX) > 1;
     }
 

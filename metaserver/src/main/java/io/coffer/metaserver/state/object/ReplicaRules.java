@@ -179,7 +179,7 @@ public final class ReplicaRules {
         }
         StoredVersion replaced = given.nullVersion() ? versions.find(VersionSelector.NULL) : null;
         if (replaced != null) {
-            boolean tellsCause = ClusterVersionRules.hasReached(scope.tx(), KnownVersions.EVENT_HOLDS);
+            boolean tellsCause = ClusterVersionRules.hasReached(scope.tx(), KnownVersions.RELEASE_0_4);
             if (replaced.provenance().source() != Provenance.Source.ADOPTION) {
                 return tellsCause ? FindSeen.Seen.REPLACED : FindSeen.Seen.SKIPPED;
             }
@@ -251,7 +251,7 @@ public final class ReplicaRules {
 
     private static void note(PartitionScope scope, ReplicaCommand.NoteReceipts c) throws RefusedException {
         requireBatch(c.receipts().size() + c.skipped().size());
-        boolean keepsArrivals = ClusterVersionRules.hasReached(scope.tx(), KnownVersions.EVENT_HOLDS);
+        boolean keepsArrivals = ClusterVersionRules.hasReached(scope.tx(), KnownVersions.RELEASE_0_4);
         for (ReplicaCommand.VersionReceipt noted : c.receipts()) {
             scope.checkKey(noted.key());
             KeyVersions versions = new KeyVersions(scope, noted.key());

@@ -79,7 +79,7 @@ public final class TransferRules {
         VersionId moved = c.sourceVersion();
         StoredVersion current = new KeyVersions(scope, c.source()).current();
         boolean isCurrent = current != null && moved != null && current.sequence() == moved.sequence();
-        if (moved != null && ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS)) {
+        if (moved != null && ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4)) {
             if (RenameRules.hasFinished(tx, c.token(), moved)) {
                 return Reply.DONE;
             }

@@ -185,7 +185,7 @@ public final class SearchRules {
         Set<ByteString> before = stored == null ? Set.of() : new LinkedHashSet<>(stored.getTermsList());
         Set<ByteString> after = object == null
                 ? Set.of()
-                : SearchRows.termsOf(key, object, ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS));
+                : SearchRows.termsOf(key, object, ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4));
         for (ByteString term : before) {
             if (!after.contains(term)) {
                 tx.delete(SearchRows.ENTRIES, SearchRows.entry(bucket, term.toByteArray(), key));

@@ -68,7 +68,7 @@ final class CutRules {
                 Usage more = counted.plus(keys.count(key), 1);
                 if (seeksMiddle && counted.rows() > 0 && 2 * more.rows() > total) {
                     String middle = last.isEmpty() ? key : shortestAfter(last, key);
-                    boolean automatic = ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS);
+                    boolean automatic = ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4);
                     store(tx, cut, middle, middle, counted, automatic);
                     return;
                 }

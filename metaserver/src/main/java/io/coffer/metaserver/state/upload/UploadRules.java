@@ -111,7 +111,7 @@ public final class UploadRules {
         }
         long added = bytes;
         // The store itself writes an access log in tiny parts, and bounds their number.
-        boolean countsSurplus = ClusterVersionRules.hasReached(tx, KnownVersions.EVENT_HOLDS)
+        boolean countsSurplus = ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4)
                 && !upload.attributes().headers().containsKey(UploadCommand.LOG_DUE_HEADER);
         StoredUpload grown =
                 upload.withParts(upload.parts() + (replaced == null ? 1 : 0), upload.bytes() + added, countsSurplus);

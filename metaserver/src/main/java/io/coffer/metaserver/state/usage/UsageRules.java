@@ -48,7 +48,7 @@ public final class UsageRules {
     public static void prepareFor(Transaction tx, Stamp stamp, Command<?> command) {
         switch (command) {
             case AccountCommand.DeleteAccount c
-            when ClusterVersionRules.hasReached(tx, KnownVersions.DISK_FAULTS) ->
+            when ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_3) ->
                 tx.put(
                         UsageRows.NOTES,
                         UsageRows.deletedAccount(c.id()),

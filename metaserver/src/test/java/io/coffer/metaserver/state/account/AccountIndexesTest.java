@@ -28,7 +28,7 @@ class AccountIndexesTest {
 
     @Test
     void theUpgradeBuildsTheRowsAndLaterChangesMaintainThem() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS - 1));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3 - 1));
         group.tell(new IdentityCommand.PutTenant(new Tenant("campus", "", true, 0), true));
         group.tell(new AccountCommand.CreateAccount(ANN, "a", "ann", "Ann@example.org", false));
         group.tell(new IdentityCommand.SetAccountTenant(ANN, "campus"));
@@ -37,8 +37,8 @@ class AccountIndexesTest {
                 .as("older logs give the same rows")
                 .isEmpty();
 
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         group.given().bucket("after", ANN);
         assertThat(buckets()).isEqualTo(2);
         assertThat(named("campus", "ANN@example.org")).containsExactly("ann");

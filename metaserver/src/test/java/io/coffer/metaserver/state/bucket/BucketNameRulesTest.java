@@ -33,7 +33,7 @@ final class BucketNameRulesTest {
     @BeforeEach
     void open(@TempDir(factory = MemoryTempDirFactory.class) Path directory) throws RefusedException {
         group = TestGroup.system(directory);
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.PROFILES));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_2));
         group.tell(new AccountCommand.CreateAccount(ANN, "a", "ann", "", false));
         group.tell(new IdentityCommand.PutTenant(new Tenant("campus", "", true, 0), true));
         group.tell(new IdentityCommand.SetAccountTenant(ANN, "campus"));

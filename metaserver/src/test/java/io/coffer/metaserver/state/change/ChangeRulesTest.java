@@ -332,7 +332,7 @@ class ChangeRulesTest {
 
     @Test
     void changesThatAreSetAsideAreBoundedAndOutlastTheirEntries() throws RefusedException {
-        group.tell(new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+        group.tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
         subscribe("hook");
         int last = StateLimits.MAX_SET_ASIDE + 1;
         write(PARTITION, last);
@@ -363,7 +363,7 @@ class ChangeRulesTest {
 
     @Test
     void aConsumerKeepsItsShareWhenOthersHaveFilledTheGroup() throws RefusedException {
-        group.tell(new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+        group.tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
         for (int i = 0; i < StateLimits.MAX_SET_ASIDE_IN_GROUP / StateLimits.MAX_SET_ASIDE / 10; i++) {
             PartitionRef other = new PartitionRef(new BucketId(100 + i), new PartitionId(100 + i), 1);
             group.tell(new PartitionCommand.OpenPartition(
@@ -391,7 +391,7 @@ class ChangeRulesTest {
 
     @Test
     void aDeletedBucketKeepsItsChangesAsideForAWeek() throws RefusedException {
-        group.tell(new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+        group.tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
         subscribe("hook");
         write(PARTITION, 1);
         group.tell(TestGroup.delete("key", null, Versioning.UNVERSIONED));

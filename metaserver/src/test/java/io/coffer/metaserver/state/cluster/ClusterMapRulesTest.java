@@ -307,7 +307,7 @@ class ClusterMapRulesTest {
 
     @Test
     void aSourceThatIsSetBackDuringAComparisonAsksForAnotherAndOneThatMissesAWriteDoesNot() throws RefusedException {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 500))));
         group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 0, 600))));
         group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 2, Member.BEHIND_FROM_THE_START))));
@@ -415,7 +415,7 @@ class ClusterMapRulesTest {
         group.tell(missed);
         assertThat(first().members().getFirst().missedWrites()).isFalse();
 
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         group.tell(missed);
         assertThat(first().members().getFirst().missedWrites()).isTrue();
         caughtUp(0);
@@ -431,7 +431,7 @@ class ClusterMapRulesTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 4})
     void aMovingMemberMayHaveMissedWritesAfterAStartOfEitherDisk(int started) throws RefusedException {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         group.tell(new VolumeCommand.UpdateVolume(volume(1, 4, 2, 3), 1));
         assertThat(first().members().getFirst().missedWrites()).isFalse();
 

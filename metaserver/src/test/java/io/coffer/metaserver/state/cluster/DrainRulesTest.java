@@ -50,7 +50,7 @@ final class DrainRulesTest {
 
     @BeforeEach
     void twoNodes() {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         for (int number = 1; number <= 2; number++) {
             metadata.tell(new NodeCommand.RegisterNode(node(number)));
             metadata.tell(new NodeCommand.RegisterDisk(disk(number), 0));

@@ -22,7 +22,7 @@ class EventHoldFormatTest {
         assertThat(HEX.formatHex(lock.toMessage().toByteArray())).isEqualTo(golden);
         assertThat(VersionLock.fromMessage(ValueMessages.VersionLock.parseFrom(HEX.parseHex(golden))))
                 .isEqualTo(lock);
-        assertThat(InUseFrom.of(lock.toMessage())).isEqualTo(KnownVersions.EVENT_HOLDS);
+        assertThat(InUseFrom.of(lock.toMessage())).isEqualTo(KnownVersions.RELEASE_0_4);
     }
 
     @Test

@@ -54,7 +54,7 @@ class QueueClockTest {
 
     @Test
     void theGraceEndsAfterItsTimeAndNoSooner() throws RefusedException {
-        deleteAfterTheClockWasAhead(KnownVersions.DISK_FAULTS);
+        deleteAfterTheClockWasAhead(KnownVersions.RELEASE_0_3);
         group.pass(GRACE - 2);
         assertThat(released()).isZero();
         group.pass(4);
@@ -66,7 +66,7 @@ class QueueClockTest {
 
     @Test
     void theTimeInWhichTheStoreWasStoppedCounts() throws RefusedException {
-        deleteAfterTheClockWasAhead(KnownVersions.DISK_FAULTS);
+        deleteAfterTheClockWasAhead(KnownVersions.RELEASE_0_3);
         group.restart();
         group.changeLeader();
         group.setAhead(GRACE - 2);
@@ -80,7 +80,7 @@ class QueueClockTest {
 
     @Test
     void aClockThatIsSetWhileTheLeaderRunsShortensNoGrace() throws RefusedException {
-        deleteAfterTheClockWasAhead(KnownVersions.DISK_FAULTS);
+        deleteAfterTheClockWasAhead(KnownVersions.RELEASE_0_3);
         group.setAhead(YEAR / 2);
         assertThat(released()).isZero();
         group.changeLeader();
@@ -89,7 +89,7 @@ class QueueClockTest {
 
     @Test
     void aGroupOfAnEarlierVersionAppliesItsLogAsBefore() throws RefusedException {
-        deleteAfterTheClockWasAhead(KnownVersions.PROFILES);
+        deleteAfterTheClockWasAhead(KnownVersions.RELEASE_0_2);
         group.pass(2 * GRACE);
         assertThat(released()).isZero();
     }

@@ -106,7 +106,7 @@ final class SearchCostTest {
 
     @Test
     void anObjectWithManyPairsHasFewEntriesAndIsStillFound() {
-        for (int version = KnownVersions.FIRST + 1; version <= KnownVersions.EVENT_HOLDS; version++) {
+        for (int version = KnownVersions.FIRST + 1; version <= KnownVersions.RELEASE_0_4; version++) {
             metadata.tell(new ClusterCommand.RaiseClusterVersion(version));
             metadata.tell(GROUP, new RaiseGroupVersion(version));
         }

@@ -121,7 +121,7 @@ final class SplitRowsFormatTest {
 
     @Test
     void theRecordsOfRenamesKeepTheirBytes() {
-        metadata.tell(PARENT, new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+        metadata.tell(PARENT, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
         Bucket bucket = metadata.given().bucket("photos", TestGroup.OWNER);
         List.of("a", "z").forEach(key -> metadata.given().object(bucket, key, 10));
         Partition whole = bucket.partitions().getFirst();
@@ -162,7 +162,7 @@ final class SplitRowsFormatTest {
 
     @Test
     void theRecordOfASecondStepKeepsItsBytes() {
-        metadata.tell(PARENT, new RaiseGroupVersion(KnownVersions.EVENT_HOLDS));
+        metadata.tell(PARENT, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
         Bucket bucket = metadata.given().bucket("photos", TestGroup.OWNER);
         metadata.given().object(bucket, "a", 10);
         Partition whole = bucket.partitions().getFirst();

@@ -25,7 +25,7 @@ final class ExpiryRulesTest {
     void aPassDeletesAllOldRowsInBoundedStepsAcrossRestarts(
             @TempDir(factory = MemoryTempDirFactory.class) Path directory) throws RefusedException {
         try (TestGroup group = TestGroup.system(directory)) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+            group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
             List<TrafficEntry> entries = IntStream.rangeClosed(1, 300)
                     .mapToObj(bucket -> new TrafficEntry(
                             TestGroup.OWNER,

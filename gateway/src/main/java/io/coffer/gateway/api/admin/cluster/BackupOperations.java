@@ -151,7 +151,7 @@ final class BackupOperations {
         String sessionToken = request.optional("sessionToken");
         String authorities = request.optional("authorities");
         // A metaserver of an earlier release would drop both when it rewrites the agenda.
-        if (!(sessionToken.isEmpty() && authorities.isEmpty()) && !metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!(sessionToken.isEmpty() && authorities.isEmpty()) && !metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             throw new RequestException(
                     RequestError.UPGRADE_UNFINISHED,
                     "A backup with temporary keys or a certificate authority of its own waits for 'coffer admin upgrade finish'."

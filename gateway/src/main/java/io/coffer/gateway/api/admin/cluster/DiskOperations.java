@@ -185,11 +185,11 @@ final class DiskOperations {
         DiskId disk = disk(map, request).id();
         String named = request.required("node");
         // Before the node is looked up: a dataserver that could adopt nothing is not on the map yet.
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             throw new AdminException(
                     409,
                     "UpgradeUnfinished",
-                    "adoption needs version " + KnownVersions.DISK_FAULTS + " of the cluster: run "
+                    "adoption needs version " + KnownVersions.RELEASE_0_3 + " of the cluster: run "
                             + UpgradeOperations.FINISH_WITHOUT_AWAY + ", then start the new dataserver again");
         }
         NodeId node = ClusterOperations.node(map, named).id();

@@ -107,7 +107,7 @@ final class DrainOperations {
         boolean force = request.switchedOn("force");
         ClusterMap map = map();
         Disk disk = DiskOperations.disk(map, request);
-        UpgradeOperations.require(metadata, KnownVersions.DISK_FAULTS, "the drain of a single disk");
+        UpgradeOperations.require(metadata, KnownVersions.RELEASE_0_3, "the drain of a single disk");
         if (!force && !map.isDraining(disk.id()) && disk.isInUse(map.nodes().get(disk.node()))) {
             requireFinishable(
                     map.with(disk.withDraining(true)), other -> other.id().equals(disk.id()), "disk " + disk.id());

@@ -165,11 +165,11 @@ final class LostVolumeOperations {
     }
 
     private void requireUpgrade() throws AdminException, RequestException {
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             throw new AdminException(
                     409,
                     "UpgradeUnfinished",
-                    "lost volumes can be listed and given up from cluster version " + KnownVersions.DISK_FAULTS
+                    "lost volumes can be listed and given up from cluster version " + KnownVersions.RELEASE_0_3
                             + ": run " + UpgradeOperations.FINISH_WITHOUT_AWAY);
         }
     }

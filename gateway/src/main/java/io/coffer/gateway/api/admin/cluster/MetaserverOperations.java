@@ -66,7 +66,7 @@ final class MetaserverOperations {
                 .map(Node::id)
                 .distinct()
                 .toList();
-        boolean hasMoves = metadata.hasReached(KnownVersions.DISK_FAULTS);
+        boolean hasMoves = metadata.hasReached(KnownVersions.RELEASE_0_3);
         if (hasMoves && all.size() > GroupSize.FOR_TWO_LOSSES) {
             return;
         }
@@ -90,7 +90,7 @@ final class MetaserverOperations {
             requireDispensable(map, group, node);
         }
         metadata.submit(new NodeCommand.SetNodeDraining(node.id(), true));
-        boolean drains = node.state() == Node.State.UP && metadata.hasReached(KnownVersions.DISK_FAULTS);
+        boolean drains = node.state() == Node.State.UP && metadata.hasReached(KnownVersions.RELEASE_0_3);
         map = map();
         GroupMoves moves = new GroupMoves(map, _ -> Long.MAX_VALUE);
         for (MetadataGroup group : groupsOf(map, node)) {

@@ -122,7 +122,7 @@ final class RebalanceOperations {
 
     private RebalanceStatus prefer(String label) throws RefusedException, RequestException {
         RebalancePreference preference = parse(label);
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             throw new RefusedException(Refusal.VERSION_TOO_LOW, needsUpgrade());
         }
         preference.store(metadata);
@@ -130,7 +130,7 @@ final class RebalanceOperations {
     }
 
     private static String needsUpgrade() {
-        return "rebalancing by bytes needs cluster version " + KnownVersions.DISK_FAULTS
+        return "rebalancing by bytes needs cluster version " + KnownVersions.RELEASE_0_3
                 + ": run 'coffer admin upgrade finish' first";
     }
 
@@ -144,7 +144,7 @@ final class RebalanceOperations {
     private RebalancePreview preview(String label) throws RefusedException, RequestException {
         RebalancePreference preference = label.isEmpty() ? RebalancePreference.read(metadata) : parse(label);
         ClusterMap newest = metadata.query(new ClusterQuery.GetClusterMap()).map();
-        boolean byBytes = metadata.hasReached(KnownVersions.DISK_FAULTS);
+        boolean byBytes = metadata.hasReached(KnownVersions.RELEASE_0_3);
         MemberSizes sizes = byBytes
                 ? new MemberSizes(RepairSurvey.ask(newest, parts.disks()).answers().values().stream()
                         .flatMap(List::stream)

@@ -231,7 +231,7 @@ public final class SplitRoutes {
 
     private void allowCuts(AdminRequest request) throws AdminException, RefusedException, RequestException {
         Bucket bucket = splittable(request);
-        if (metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+        if (metadata.hasReached(KnownVersions.RELEASE_0_4)) {
             buckets.put(bucket, DocumentKind.CUTS_ALLOWED, ByteBuffer.allocate(0));
         }
         buckets.remove(bucket, DocumentKind.KEEP_WHOLE);
@@ -243,7 +243,7 @@ public final class SplitRoutes {
             throw new AdminException(
                     409, "OneProcess", "a single-node deployment has one group for all buckets, and never splits it");
         }
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             throw new AdminException(
                     409, "UpgradeUnfinished", "groups are split only after 'coffer admin upgrade finish'");
         }

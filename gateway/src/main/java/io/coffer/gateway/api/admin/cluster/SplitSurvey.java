@@ -58,7 +58,7 @@ final class SplitSurvey {
 
     SplitSurvey(MetadataService metadata, ClusterMap map, Collection<GroupId> groups) throws RequestException {
         this.map = map;
-        isOffered = metadata.hasReached(KnownVersions.DISK_FAULTS);
+        isOffered = metadata.hasReached(KnownVersions.RELEASE_0_3);
         survey = metadata.survey();
         states = survey.ask(isOffered ? groups : List.of(), _ -> new SplitQuery.GetSplitState());
         standIns = survey.ask(serving(state -> state.cut() != null), _ -> new ListStandIns(null, 0));

@@ -25,7 +25,7 @@ record StoppingRules(MetadataService metadata, BucketService buckets, Tiers tier
     /** Names each rule with its bucket. */
     List<String> find() throws RefusedException, RequestException {
         List<String> found = new ArrayList<>();
-        Set<String> classes = metadata.hasReached(KnownVersions.EVENT_HOLDS) ? Set.of() : refusingClasses();
+        Set<String> classes = metadata.hasReached(KnownVersions.RELEASE_0_4) ? Set.of() : refusingClasses();
         for (String after = classes.isEmpty() ? null : ""; after != null; ) {
             BucketsReply page = buckets.list(null, "", after, "", Query.MAX_PAGE);
             for (Bucket bucket : page.buckets()) {

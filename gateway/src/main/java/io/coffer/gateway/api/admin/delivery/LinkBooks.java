@@ -36,7 +36,7 @@ final class LinkBooks {
 
     /** Changes the book as it is stored by then, and drops the links that have ended. */
     void change(Bucket bucket, Change change) throws RequestException {
-        if (!parts.metadata().hasReached(KnownVersions.PROFILES)) {
+        if (!parts.metadata().hasReached(KnownVersions.RELEASE_0_2)) {
             throw new RequestException(RequestError.UPGRADE_UNFINISHED);
         }
         parts.buckets().change(bucket, DocumentKind.DELIVERY, before -> {

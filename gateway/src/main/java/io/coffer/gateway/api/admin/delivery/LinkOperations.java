@@ -200,7 +200,7 @@ final class LinkOperations {
         if (!call.lists(prefix)) {
             throw Callers.lacking("s3:ListBucket with the folder as the prefix");
         }
-        if (!parts.metadata().hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!parts.metadata().hasReached(KnownVersions.RELEASE_0_3)) {
             throw new RequestException(RequestError.UPGRADE_UNFINISHED);
         }
     }

@@ -93,7 +93,7 @@ final class ConversionRoutes {
     private ListedConversion convert(AdminRequest request) throws AdminException, RefusedException, RequestException {
         String typed = request.required("policy");
         Bucket bucket = named.visible(request);
-        policies.requireVersion(KnownVersions.DISK_FAULTS, "conversions");
+        policies.requireVersion(KnownVersions.RELEASE_0_3, "conversions");
         ClusterMap map = protections.currentMap();
         ProtectionPolicy policy = ProtectionOperations.find(map, typed);
         policies.requirePossible(map, policy);

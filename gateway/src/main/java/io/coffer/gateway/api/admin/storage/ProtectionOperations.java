@@ -85,9 +85,9 @@ final class ProtectionOperations {
         ClusterMap map = protections.currentMap();
         if (!map.policies().containsKey(name)) {
             if (!PolicyDefinition.perSite(policy).isEmpty()) {
-                requireVersion(KnownVersions.DISK_FAULTS, "schemes for each site");
+                requireVersion(KnownVersions.RELEASE_0_3, "schemes for each site");
             } else if (!policy.sites().isAny()) {
-                requireVersion(KnownVersions.PROFILES, "policies for some sites");
+                requireVersion(KnownVersions.RELEASE_0_2, "policies for some sites");
             }
 
             PolicyDefinition.requireSitesExist(map, policy);

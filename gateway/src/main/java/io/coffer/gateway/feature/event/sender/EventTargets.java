@@ -78,11 +78,11 @@ public final class EventTargets {
             throw new IllegalArgumentException(
                     "an account can only have webhooks; an operator adds brokers for the cluster");
         }
-        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             throw new RequestException(
                     RequestError.UPGRADE_UNFINISHED, "Events wait for 'coffer admin upgrade finish'.");
         }
-        if (setsAside && !metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+        if (setsAside && !metadata.hasReached(KnownVersions.RELEASE_0_4)) {
             throw new RequestException(
                     RequestError.UPGRADE_UNFINISHED,
                     "Events can be set aside only after 'coffer admin upgrade finish'.");
@@ -118,7 +118,7 @@ public final class EventTargets {
 
     /** Stores a warning for the lists of targets, unless the target has been set again. Before version 7 of the cluster, it does nothing. */
     void noteWarning(EventTarget target, String warning) throws RefusedException, RequestException {
-        if (metadata.hasReached(KnownVersions.EVENT_HOLDS)) {
+        if (metadata.hasReached(KnownVersions.RELEASE_0_4)) {
             value(target.id().account())
                     .update(targets -> targets.stream()
                             .map(one -> one.sealed().equals(target.sealed()) ? one.withWarning(warning) : one)

@@ -124,7 +124,7 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
      */
     public void start(Bucket bucket, RemoteBucket source, boolean writeBack) throws IOException, RequestException {
         BucketService buckets = site.subscriptions().buckets();
-        buckets.requireVersion(KnownVersions.DISK_FAULTS);
+        buckets.requireVersion(KnownVersions.RELEASE_0_3);
         require(of(bucket).isEmpty(), "The bucket is already adopting a store.");
         require(
                 site.objects().versions().list(bucket, "", "", 0, 1).isEmpty(),
@@ -151,7 +151,7 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
                 Adoption.Stage.ADOPTING,
                 now,
                 now,
-                site.metadata().hasReached(KnownVersions.EVENT_HOLDS));
+                site.metadata().hasReached(KnownVersions.RELEASE_0_4));
         new OldBucket(site, bucket, adoption, old).check();
         require(
                 !writeBack || versioning == Versioning.ENABLED || bucket.versioning() != Versioning.ENABLED,

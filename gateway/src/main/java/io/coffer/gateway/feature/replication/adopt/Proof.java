@@ -42,7 +42,7 @@ record Proof(OldBucket old, OldListing.Listed listed) {
         if (head != null && seen != null && (isWrittenBack(head) || isExplainedWithoutNotes(head))) {
             return SUPERSEDED;
         }
-        if (!old.site().metadata().hasReached(KnownVersions.EVENT_HOLDS)) {
+        if (!old.site().metadata().hasReached(KnownVersions.RELEASE_0_4)) {
             return unlessListed("The version was left out. It is adopted after 'coffer admin upgrade finish'.");
         }
         old.adopt(listed, head, true);

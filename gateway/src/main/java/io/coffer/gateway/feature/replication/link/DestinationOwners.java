@@ -138,7 +138,7 @@ public record DestinationOwners(Site site) {
      * precede the removal of a rule.
      */
     public boolean prepare() throws RequestException {
-        if (!site.metadata().hasReached(KnownVersions.EVENT_HOLDS)) {
+        if (!site.metadata().hasReached(KnownVersions.RELEASE_0_4)) {
             return false;
         }
         if (!claims().areComplete()) {

@@ -226,7 +226,7 @@ public final class Pairs implements Measured {
     }
 
     PairMember self() throws RefusedException, RequestException {
-        if (!parts.metadata().hasReached(KnownVersions.DISK_FAULTS)) {
+        if (!parts.metadata().hasReached(KnownVersions.RELEASE_0_3)) {
             throw new RequestException(
                     RequestError.UPGRADE_UNFINISHED, "Pairing waits for 'coffer admin upgrade finish'.");
         }

@@ -93,7 +93,7 @@ final class PairSite implements AutoCloseable, ObjectFlow {
         root = new AccountId(Integer.toString(number).repeat(12));
         group = new MemoryMetadata(() -> now);
         metadata = new MetadataService(group, clock, () -> random, Duration.ofSeconds(1));
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         group.given().account(new Account(root, Integer.toString(number).repeat(64), "root", "", true, true, 0));
         buckets = new BucketService(metadata, new BucketCache(metadata, clock));
         accounts = new AccountKeys(metadata, sealer, new SecureRandom());

@@ -406,8 +406,8 @@ class PairTest {
 
     @Test
     void aDefaultEventHoldTravelsAndIsNotTakenAway() throws Exception {
-        a.group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.EVENT_HOLDS));
-        b.group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.EVENT_HOLDS));
+        a.group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
+        b.group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
         ObjectLock held = new ObjectLock(
                 true, new ObjectLock.DefaultRetention(RetentionMode.COMPLIANCE, 0, 0, new HoldDuration(30, 0)));
         a.buckets.set(a.bucket("photos"), new BucketSetting.Locks(held));

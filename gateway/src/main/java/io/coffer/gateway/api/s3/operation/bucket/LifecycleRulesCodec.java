@@ -50,7 +50,7 @@ record LifecycleRulesCodec(
             throw request.switches().notOffered(Switch.LIFECYCLE);
         }
         if (asked.rules().stream().anyMatch(LifecycleRule::extendsAmazons)) {
-            changes.requireVersion(KnownVersions.DISK_FAULTS);
+            changes.requireVersion(KnownVersions.RELEASE_0_3);
         }
         for (String name : asked.rules().stream()
                 .flatMap(rule -> rule.transitions().stream())

@@ -75,7 +75,7 @@ public final class PutBucketPolicy implements Operation {
                 .toLowerCase(Locale.ROOT)
                 .contains("s3:object-lock-event-hold")) {
             // The same holds for the condition keys of event holds.
-            changes.requireVersion(KnownVersions.EVENT_HOLDS);
+            changes.requireVersion(KnownVersions.RELEASE_0_4);
         }
         KnownAccounts.Now known = accounts.now();
         for (PrincipalName name : policy.principals()) {

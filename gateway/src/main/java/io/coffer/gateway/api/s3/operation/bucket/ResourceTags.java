@@ -89,7 +89,7 @@ public final class ResourceTags {
     }
 
     private S3Response change(Bucket bucket, Consumer<Map<String, String>> change) throws RequestException {
-        if (!metadata.hasReached(KnownVersions.PROFILES)) {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_2)) {
             // Earlier versions cannot change a document without losing a concurrent change.
             throw new RequestException(RequestError.NOT_IMPLEMENTED, RequestError.UPGRADE_UNFINISHED.message());
         }

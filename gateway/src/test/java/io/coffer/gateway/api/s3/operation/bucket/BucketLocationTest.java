@@ -98,7 +98,7 @@ final class BucketLocationTest {
     }
 
     private void define(String name, String scheme, Sites sites) {
-        for (int version = 2; version <= KnownVersions.PROFILES; version++) {
+        for (int version = 2; version <= KnownVersions.RELEASE_0_2; version++) {
             group.tell(new ClusterCommand.RaiseClusterVersion(version));
         }
         ProtectionScheme copies = ProtectionScheme.parse(scheme);
