@@ -10,8 +10,7 @@ import io.coffer.gateway.access.meter.Metering;
 import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.api.admin.AdminService;
-import io.coffer.gateway.api.admin.route.AdminParts;
-import io.coffer.gateway.api.admin.route.DeliveryParts;
+import io.coffer.gateway.api.admin.HealthService;
 import io.coffer.gateway.api.bridge.S3Bridge;
 import io.coffer.gateway.api.console.ConsoleFiles;
 import io.coffer.gateway.api.console.SessionS3;
@@ -46,7 +45,6 @@ import io.coffer.gateway.core.http.FrontEnd;
 import io.coffer.gateway.core.switches.SigV2;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.ObjectServer;
-import io.coffer.gateway.feature.delivery.PublicAddresses;
 import io.coffer.gateway.feature.inspect.RecentRequests;
 import io.coffer.gateway.feature.replication.link.ReplicaReceiver;
 import io.coffer.gateway.feature.replication.pair.PairedReplicas;
@@ -71,6 +69,7 @@ final class ApiLayer {
     final SwiftService swift;
     final SftpServer.Parts sftp;
     final Serving serving;
+    private final AdminService admin;
     final ExchangeHandler s3Address;
     final ExchangeHandler sitesAddress;
     final ExchangeHandler adminAddress;
@@ -105,6 +104,7 @@ final class ApiLayer {
                 access.audit,
                 parts.clock());
         serving = serving();
+        admin = admin();
         DeliveryHost delivery = delivery();
         FrontEnd challenges = new AcmeChallenges(features.acme);
         HostRouter sites = sites(delivery);
@@ -123,7 +123,7 @@ final class ApiLayer {
                 .before(s3);
         sitesAddress = challenges.before(sites.withoutS3());
         adminAddress = firstOf(challenges, pair(true), iamAndSts, new ConsoleFiles("/console"), sessionS3, keystone)
-                .before(admin());
+                .before(admin);
     }
 
     private FrontEnd httpsOnly(FrontEnd... protocols) {
@@ -280,62 +280,19 @@ final class ApiLayer {
     }
 
     private AdminService admin() {
-        return new AdminService(new AdminParts(
-                ids,
-                new Authenticator(settings.auth().ofAdmin(AdminService.SIGNING_SERVICES), access.signers),
-                access.hosts,
-                access.audit,
-                store.metadata,
-                store.objects,
-                store.bucketService,
-                store::disksOf,
-                access.accounts,
-                access.identities,
-                access.federation,
-                access.browsers,
-                access.addresses,
-                access.facts,
-                access.profileChanges,
-                access.newBuckets,
-                store.protections,
-                features.domains,
-                access.profiles,
-                store.keys,
-                features.rewraps,
-                features.inspection,
-                features.alarmDelivery,
-                new DeliveryParts(
-                        features.stored,
-                        features.deliveryAccess,
-                        new PublicAddresses(settings.s3().baseDomains()),
-                        store.documents,
-                        access.authorizer,
-                        parts.outbound(),
-                        parts.sealer().sealer()),
-                metering,
-                features.rateLimits,
-                features.rateShares,
-                features.verifier,
-                features.backups,
-                features.health,
-                features.history,
-                features.usageReports,
-                features.quotas,
-                features.inventories,
-                features.accessLogs.configurations(),
-                features.searches,
-                features.branding,
-                features.events,
-                store.remotes,
-                features.replications,
-                features.adoptions,
-                store.tiers,
-                features.pairs,
-                parts.readiness(),
-                parts.copied(),
-                parts.authority(),
-                settings.version(),
-                parts.clock(),
-                parts.secrets()));
+        Authenticator authenticator =
+                new Authenticator(settings.auth().ofAdmin(AdminService.SIGNING_SERVICES), access.signers);
+        return new AdminService(
+                new AdminService.Parts(
+                        ids,
+                        authenticator,
+                        access.hosts,
+                        access.browsers,
+                        access.identities,
+                        access.audit,
+                        metering,
+                        new HealthService(parts.readiness(), features.health.publicMetrics()::text),
+                        parts.clock()),
+                AdminRoutes.of(settings, parts, store, access, features, authenticator));
     }
 }

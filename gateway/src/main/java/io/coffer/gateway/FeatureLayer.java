@@ -129,7 +129,7 @@ final class FeatureLayer {
                 store.tiers.probe(),
                 Ticker.SYSTEM,
                 parts.secrets(),
-                Verifier.Budget.DEFAULT);
+                settings.patience().verification());
         backups = new BackupJobs(parts.metadata(), parts.sealer().sealer(), clock, parts.secrets());
         history = new History(metadata, store.maps, clock, parts.secrets());
         usage = new TrafficRecorder(metadata, clock, parts.secrets().nextLong());

@@ -34,23 +34,21 @@ import io.coffer.gateway.core.http.ExchangeHandler;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.Switches;
-import io.coffer.gateway.feature.accesslog.AccessLogs;
 import io.coffer.gateway.feature.acme.Acme;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.delivery.PurgeOrders;
 import io.coffer.gateway.feature.delivery.cache.CacheSettings;
 import io.coffer.gateway.feature.domain.DomainWatch;
-import io.coffer.gateway.feature.event.BucketEvents;
 import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.history.Sample;
 import io.coffer.gateway.feature.inspect.Inspection;
-import io.coffer.gateway.feature.inventory.Inventories;
-import io.coffer.gateway.feature.replication.Replications;
 import io.coffer.gateway.feature.usage.UsageRetention;
+import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.extent.RepairRequests;
 import io.coffer.gateway.store.extent.StandInRounds;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.metadata.GatewayShare;
+import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.metadata.RequestDeadline;
 import io.coffer.gateway.store.object.ObjectWriter;
 import io.coffer.gateway.store.tier.LockSettings;
@@ -71,11 +69,12 @@ import java.util.random.RandomGenerator;
  */
 public final class Gateway implements Measured {
     private final MetricSet metrics = new MetricSet();
-    private final StoreLayer store;
-    private final AccessLayer access;
-    private final FeatureLayer features;
-    private final ApiLayer api;
     private final Sources sources;
+
+    final StoreLayer store;
+    final AccessLayer access;
+    final FeatureLayer features;
+    final ApiLayer api;
 
     /**
      * The dependencies of a gateway.
@@ -129,7 +128,18 @@ public final class Gateway implements Measured {
             String location,
             CacheSettings cache,
             ConsoleSettings console,
-            LockSettings locks) {}
+            LockSettings locks,
+            Patience patience) {}
+
+    /**
+     * The bounds of admin requests that take long.
+     *
+     * @param volumes how long a request waits for the first volumes of a protection policy
+     * @param verification the work for one page of a verification
+     */
+    public record Patience(Duration volumes, Verifier.Budget verification) {
+        public static final Patience DEFAULT = new Patience(Protections.VOLUME_PATIENCE, Verifier.Budget.DEFAULT);
+    }
 
     /**
      * The encryption settings.
@@ -336,22 +346,6 @@ public final class Gateway implements Measured {
     /** Answers the questions of other nodes about this one's audit log, requests and rate limits. */
     public Relay.Responder responder() {
         return features.inspection.peers();
-    }
-
-    public Inventories inventories() {
-        return features.inventories;
-    }
-
-    public Replications replications() {
-        return features.replications;
-    }
-
-    public BucketEvents events() {
-        return features.events;
-    }
-
-    public AccessLogs accessLogs() {
-        return features.accessLogs;
     }
 
     /** Whether slow downloads hold buffers or request slots that others need. */

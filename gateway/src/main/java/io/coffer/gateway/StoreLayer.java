@@ -80,7 +80,11 @@ final class StoreLayer {
         objects = new ObjectService(metadata, reader, writer, parts.random());
         bucketService = new BucketService(metadata, buckets);
         rewrites = new Rewrites(metadata, maps, bucketService, writer, tiers, settings.locks(), rewriting, clock);
-        protections = new Protections(metadata, maps, settings.writes().defaultPolicy(), Protections.VOLUME_PATIENCE);
+        protections = new Protections(
+                metadata,
+                maps,
+                settings.writes().defaultPolicy(),
+                settings.patience().volumes());
         keys = new KeyStore(metadata, parts.roots(), settings.encryption().region(), clock, parts.secrets());
         rootKeys = new RootKeyWatch(parts.roots(), Ticker.SYSTEM);
     }

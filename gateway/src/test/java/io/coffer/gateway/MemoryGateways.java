@@ -129,7 +129,8 @@ public final class MemoryGateways implements AutoCloseable {
                         "",
                         CacheSettings.DEFAULT,
                         new ConsoleSettings(),
-                        new LockSettings()),
+                        new LockSettings(),
+                        Gateway.Patience.DEFAULT),
                 new Gateway.Parts(
                         metadata,
                         _ -> Optional.empty(),

@@ -141,7 +141,8 @@ public final class GatewayRole {
                 settings.location(),
                 settings.cache().settings(),
                 settings.admin().console(),
-                settings.locks());
+                settings.locks(),
+                Gateway.Patience.DEFAULT);
     }
 
     /**

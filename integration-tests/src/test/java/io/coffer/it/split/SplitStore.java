@@ -165,7 +165,8 @@ final class SplitStore implements AutoCloseable {
                         "",
                         CacheSettings.DEFAULT,
                         new ConsoleSettings(),
-                        new LockSettings()),
+                        new LockSettings(),
+                        Gateway.Patience.DEFAULT),
                 new Gateway.Parts(
                         meta.client(),
                         node -> Optional.of(chunks),

@@ -6,7 +6,6 @@ import io.coffer.gateway.access.browser.SignedIn;
 import io.coffer.gateway.access.request.Authentication;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.Browser;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.error.RequestException;
@@ -16,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Identifies the sender of an admin request, by its signature or by a browser's session. Thread-safe. */
-record AdminSenders(AdminParts parts) {
+record AdminSenders(AdminService.Parts parts) {
     private static final Set<String> OWN_PAGE_OR_NONE = Set.of("same-origin", "none");
 
     Authentication authenticate(Request request, boolean secure, Optional<Route> route, Browser browser)

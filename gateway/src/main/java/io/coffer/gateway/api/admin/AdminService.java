@@ -3,15 +3,19 @@ package io.coffer.gateway.api.admin;
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.trace.Work;
+import io.coffer.gateway.access.auth.Authenticator;
+import io.coffer.gateway.access.browser.BrowserSessions;
 import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.meter.MeteredExchange;
+import io.coffer.gateway.access.meter.Metering;
 import io.coffer.gateway.access.request.Authentication;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.Ticket;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Archive;
 import io.coffer.gateway.api.admin.route.Csv;
@@ -22,7 +26,9 @@ import io.coffer.gateway.api.admin.route.RouteTable;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.web.Visits;
 import io.coffer.gateway.core.audit.AuditEvent;
+import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.ExchangeHandler;
 import io.coffer.gateway.core.http.Headers;
@@ -39,6 +45,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -63,8 +70,7 @@ public final class AdminService implements ExchangeHandler {
 
     private static final Headers OWN_PAGES_ONLY = Headers.of("Cross-Origin-Resource-Policy", "same-origin");
 
-    private final AdminParts parts;
-    private final HealthService health;
+    private final Parts parts;
     private final AdminSenders senders;
     private final RouteTable routes;
 
@@ -73,11 +79,22 @@ public final class AdminService implements ExchangeHandler {
         static final JsonMapper MAPPER = JsonMapper.shared();
     }
 
-    public AdminService(AdminParts parts) {
+    /** @param authenticator accepts the {@link #SIGNING_SERVICES} */
+    public record Parts(
+            RequestIds ids,
+            Authenticator authenticator,
+            Hosts hosts,
+            BrowserSessions browsers,
+            Identities identities,
+            AuditLog audit,
+            Metering metering,
+            HealthService health,
+            InstantSource clock) {}
+
+    public AdminService(Parts parts, List<Route> routes) {
         this.parts = parts;
-        this.health = new HealthService(parts.readiness(), parts.health().publicMetrics()::text);
         this.senders = new AdminSenders(parts);
-        this.routes = AdminRoutes.of(parts);
+        this.routes = new RouteTable(routes);
     }
 
     List<Route> routes() {
@@ -178,7 +195,7 @@ public final class AdminService implements ExchangeHandler {
             throw AdminException.denied("this address is not in admin.console.metrics-from");
         }
         if (reads) {
-            Optional<HealthService.Answer> said = health.at(request.path());
+            Optional<HealthService.Answer> said = parts.health().at(request.path());
             if (said.isPresent()) {
                 return new Answer(
                         said.get().status(),

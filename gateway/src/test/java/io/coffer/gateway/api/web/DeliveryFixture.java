@@ -100,7 +100,8 @@ abstract class DeliveryFixture {
                         "",
                         CacheSettings.DEFAULT,
                         new ConsoleSettings(),
-                        new LockSettings()),
+                        new LockSettings(),
+                        Gateway.Patience.DEFAULT),
                 new Gateway.Parts(
                         group,
                         _ -> Optional.empty(),

@@ -18,6 +18,7 @@ import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.common.suite.Suite;
 import io.coffer.gateway.MemoryGateways;
+import io.coffer.gateway.Wiring;
 import io.coffer.gateway.access.share.Lease;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.error.RequestException;
@@ -79,7 +80,7 @@ class AccessLogsTest {
     }
 
     private AccessLogs logs() {
-        return store.gateway.accessLogs();
+        return Wiring.find(store.gateway, AccessLogs.class);
     }
 
     private void tick() {

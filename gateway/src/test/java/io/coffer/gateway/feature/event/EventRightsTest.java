@@ -3,11 +3,13 @@ package io.coffer.gateway.feature.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.gateway.MemoryGateways;
+import io.coffer.gateway.Wiring;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.event.sender.EventTarget;
 import io.coffer.gateway.feature.event.sender.TargetId;
 import io.coffer.gateway.feature.event.sender.TargetSecrets;
+import io.coffer.gateway.feature.replication.Replications;
 import io.coffer.gateway.feature.replication.link.Site;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +38,7 @@ class EventRightsTest {
     void createBucket() throws Exception {
         store.finishUpgrade();
         owner.ok("PUT", "/data", "");
-        store.gateway
-                .events()
+        Wiring.find(store.gateway, BucketEvents.class)
                 .targets()
                 .put(
                         TARGET,
@@ -52,7 +53,7 @@ class EventRightsTest {
     }
 
     private String stop() throws RequestException {
-        Site site = store.gateway.replications().site();
+        Site site = Wiring.find(store.gateway, Replications.class).site();
         return new EventRights(site.subscriptions(), site.rights())
                 .stop(
                         store.metadata.bucket("data").id(),

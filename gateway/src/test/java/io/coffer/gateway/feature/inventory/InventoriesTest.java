@@ -15,6 +15,7 @@ import io.coffer.common.metadata.object.SnapshotQuery;
 import io.coffer.common.suite.Suite;
 import io.coffer.gateway.MemoryGateways;
 import io.coffer.gateway.MemoryGateways.Client;
+import io.coffer.gateway.Wiring;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.EncryptionHeaders;
@@ -78,7 +79,7 @@ class InventoriesTest {
 
     /** Each page of the listing becomes a data file. */
     private Reports gateway(String name) {
-        return store.gateway.inventories().reports(name, () -> _ -> true, 1);
+        return Wiring.find(store.gateway, Inventories.class).reports(name, () -> _ -> true, 1);
     }
 
     private static String document(String versions, String more) {
@@ -164,12 +165,12 @@ class InventoriesTest {
     }
 
     private Inventory stored() throws RequestException {
-        return store.gateway.inventories().require(store.metadata.bucket("data"), "daily");
+        return Wiring.find(store.gateway, Inventories.class).require(store.metadata.bucket("data"), "daily");
     }
 
     private void order() throws RequestException {
         store.pass(Duration.ofMillis(1));
-        store.gateway.inventories().order(store.metadata.bucket("data"), "daily");
+        Wiring.find(store.gateway, Inventories.class).order(store.metadata.bucket("data"), "daily");
     }
 
     private List<String> fill(int count) {

@@ -17,6 +17,7 @@ import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.replica.ReplicationRule;
 import io.coffer.gateway.MemoryGateways;
+import io.coffer.gateway.Wiring;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.identity.Sessions;
@@ -49,7 +50,7 @@ class ReplicationRightsTest {
     final MemoryGateways store = new MemoryGateways();
 
     private final MemoryGateways.Client owner = store.newAccount("owner");
-    private final Replications replications = store.gateway.replications();
+    private final Replications replications = Wiring.find(store.gateway, Replications.class);
     private int written;
 
     @BeforeEach

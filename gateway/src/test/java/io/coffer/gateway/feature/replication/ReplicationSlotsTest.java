@@ -7,6 +7,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.suite.Suite;
 import io.coffer.gateway.MemoryGateways;
+import io.coffer.gateway.Wiring;
 import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.feature.replication.link.Link;
 import io.coffer.gateway.feature.replication.link.Site;
@@ -35,7 +36,7 @@ class ReplicationSlotsTest {
     @AutoClose("shutdownNow")
     final ExecutorService threads = Executors.newCachedThreadPool();
 
-    private final Replications replications = store.gateway.replications();
+    private final Replications replications = Wiring.find(store.gateway, Replications.class);
     private final Site site = replications.site();
     private final Turns slots = site.shares().replications();
 

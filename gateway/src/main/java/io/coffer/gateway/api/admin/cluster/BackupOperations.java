@@ -30,9 +30,9 @@ final class BackupOperations {
     private final BackupJobs jobs;
     private final InstantSource clock;
 
-    BackupOperations(AdminParts parts) {
+    BackupOperations(AdminParts parts, BackupJobs backups) {
         this.metadata = parts.metadata();
-        this.jobs = parts.backups();
+        this.jobs = backups;
         this.clock = parts.clock();
     }
 

@@ -25,19 +25,30 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Nodes, disks, volumes and the cluster's state in the admin interface, one method for each line of its table. Thread-safe. */
 final class ClusterOperations {
-    private final AdminParts parts;
+    private final ClusterHealth health;
+    private final Supplier<Optional<String>> readiness;
+    private final String version;
     private final DiskOperations disks;
     private final MetadataService metadata;
     private final InstantSource clock;
     private final long startedMillis;
 
-    ClusterOperations(AdminParts parts, DiskOperations disks) {
+    ClusterOperations(
+            AdminParts parts,
+            DiskOperations disks,
+            ClusterHealth health,
+            Supplier<Optional<String>> readiness,
+            String version) {
         this.disks = disks;
-        this.parts = parts;
+        this.health = health;
+        this.readiness = readiness;
+        this.version = version;
         this.metadata = parts.metadata();
         this.clock = parts.clock();
         this.startedMillis = clock.millis();
@@ -103,17 +114,17 @@ final class ClusterOperations {
     // The whole
 
     ClusterJson.Status status(AdminRequest request) throws RefusedException, RequestException {
-        ClusterHealth.Checked checked = parts.health().survey();
+        ClusterHealth.Checked checked = health.survey();
         Findings found = checked.findings().orElseThrow();
         ClusterMap map = found.map();
         ClusterId cluster = found.identity().cluster();
         List<Disk> now = found.disks();
-        String notReady = parts.readiness().get().orElse("");
+        String notReady = readiness.get().orElse("");
         BackupHealth backup = found.backups();
         Redundancy redundancy =
                 Redundancy.of(map, found::repair, found.silentGroups(), found.copied(), found.groupSize());
         return new ClusterJson.Status(
-                parts.version(),
+                version,
                 cluster == null ? "" : cluster.toString(),
                 notReady.isEmpty(),
                 notReady,

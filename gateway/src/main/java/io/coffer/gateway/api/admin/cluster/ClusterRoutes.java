@@ -5,10 +5,19 @@ import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
 import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
+import io.coffer.common.backup.job.BackupJobs;
+import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.feature.health.ClusterHealth;
+import io.coffer.gateway.feature.verify.Verifier;
+import io.coffer.gateway.store.tier.Tiers;
+import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -18,31 +27,50 @@ import java.util.stream.Stream;
 public final class ClusterRoutes {
     private ClusterRoutes() {}
 
-    public static List<Route> of(AdminParts parts) {
-        BackupOperations backups = new BackupOperations(parts);
+    /**
+     * The process that answers.
+     *
+     * @param readiness the reason why requests cannot be served now; empty when they can
+     * @param copied whether every directory of a single-node deployment has a copy of the metadata; true in a cluster
+     * @param authority the cluster's certificate authority; empty in a single-node deployment
+     */
+    public record OwnProcess(
+            String version,
+            Supplier<Optional<String>> readiness,
+            BooleanSupplier copied,
+            Supplier<Optional<X509Certificate>> authority,
+            Authenticator authenticator) {}
+
+    public static List<Route> of(
+            AdminParts parts,
+            OwnProcess own,
+            Verifier verifier,
+            BackupJobs backupJobs,
+            ClusterHealth health,
+            Tiers tiers) {
+        BackupOperations backups = new BackupOperations(parts, backupJobs);
         OrphanOperations orphans = new OrphanOperations(parts.metadata());
-        DiskOperations disks = new DiskOperations(
-                parts.metadata(), parts.disks(), parts.health().hardware());
-        ClusterOperations cluster = new ClusterOperations(parts, disks);
+        DiskOperations disks = new DiskOperations(parts.metadata(), parts.disks(), health.hardware());
+        ClusterOperations cluster = new ClusterOperations(parts, disks, health, own.readiness(), own.version());
         return Stream.of(
-                        health(cluster, new RepairOperations(parts), new VerifyOperations(parts.verifier())),
+                        health(cluster, new RepairOperations(parts), new VerifyOperations(verifier)),
                         RebalanceOperations.routes(parts),
                         nodes(cluster, new MetaserverOperations(parts)),
-                        tokens(new TokenOperations(parts)),
+                        tokens(new TokenOperations(parts, own.authenticator(), own.authority())),
                         disks(disks, orphans),
-                        DrainRoutes.of(parts),
-                        new HardwareOperations(parts).routes(),
-                        new LostVolumeOperations(parts).routes(),
-                        new VerificationOperations(parts.verifier()).routes(),
+                        DrainRoutes.of(parts, own.copied()),
+                        new HardwareOperations(parts, health).routes(),
+                        new LostVolumeOperations(parts, verifier).routes(),
+                        new VerificationOperations(verifier).routes(),
                         backups(backups),
                         jobs(new JobOperations(parts)),
                         new RestartOperations(parts).routes(),
                         upgrades(new UpgradeOperations(
                                 parts.metadata(),
-                                parts.copied(),
-                                parts.health()::backups,
-                                new StoppingRules(parts.metadata(), parts.buckets(), parts.tiers()),
-                                parts.health().publicMetrics())))
+                                own.copied(),
+                                health::backups,
+                                new StoppingRules(parts.metadata(), parts.buckets(), tiers),
+                                health.publicMetrics())))
                 .flatMap(List::stream)
                 .toList();
     }

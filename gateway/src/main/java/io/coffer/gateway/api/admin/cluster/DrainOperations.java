@@ -22,16 +22,19 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** The drains of disks and nodes in the admin interface. Thread-safe. */
 final class DrainOperations {
     private final MetadataService metadata;
     private final AdminParts parts;
+    private final BooleanSupplier copied;
 
-    DrainOperations(AdminParts parts) {
+    DrainOperations(AdminParts parts, BooleanSupplier copied) {
         this.metadata = parts.metadata();
         this.parts = parts;
+        this.copied = copied;
     }
 
     record ListedDrain(
@@ -97,7 +100,7 @@ final class DrainOperations {
     }
 
     private Optional<String> metadataObstacle(Disk disk) {
-        return disk.state() == Disk.State.FAILED || parts.copied().getAsBoolean()
+        return disk.state() == Disk.State.FAILED || copied.getAsBoolean()
                 ? Optional.empty()
                 : Optional.of(
                         "a directory lacks a current copy of the metadata, so the copy on this disk may be needed: see the server's log");

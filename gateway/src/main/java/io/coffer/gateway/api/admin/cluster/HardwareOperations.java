@@ -21,6 +21,7 @@ import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.health.HardwareInventory;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.io.IOException;
@@ -67,9 +68,9 @@ final class HardwareOperations {
             @Meaning("A value with its unit, or a state in words.")
             String reading) {}
 
-    HardwareOperations(AdminParts parts) {
+    HardwareOperations(AdminParts parts, ClusterHealth health) {
         this.metadata = parts.metadata();
-        this.hardware = parts.health().hardware();
+        this.hardware = health.hardware();
     }
 
     List<Route> routes() {

@@ -26,6 +26,7 @@ import io.coffer.gateway.feature.verify.GiveUpRefusal;
 import io.coffer.gateway.feature.verify.LostObject;
 import io.coffer.gateway.feature.verify.LostVolumes;
 import io.coffer.gateway.feature.verify.Subject;
+import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.feature.verify.VolumeListing;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.List;
@@ -41,9 +42,9 @@ final class LostVolumeOperations {
     private final MetadataService metadata;
     private final LostVolumes volumes;
 
-    LostVolumeOperations(AdminParts parts) {
+    LostVolumeOperations(AdminParts parts, Verifier verifier) {
         this.metadata = parts.metadata();
-        this.volumes = parts.verifier().lostVolumes();
+        this.volumes = verifier.lostVolumes();
     }
 
     record LostVolume(

@@ -42,10 +42,10 @@ final class TokenOperations {
     private final InstantSource clock;
     private final SecureRandom random;
 
-    TokenOperations(AdminParts parts) {
+    TokenOperations(AdminParts parts, Authenticator authenticator, Supplier<Optional<X509Certificate>> authority) {
         this.metadata = parts.metadata();
-        this.authenticator = parts.authenticator();
-        this.authority = parts.authority();
+        this.authenticator = authenticator;
+        this.authority = authority;
         this.clock = parts.clock();
         this.random = parts.secrets();
     }

@@ -9,6 +9,7 @@ import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.DeliveryParts;
 import io.coffer.gateway.api.admin.route.Download;
 import io.coffer.gateway.api.admin.route.NamedBuckets;
 import io.coffer.gateway.core.cache.Recent;
@@ -20,6 +21,7 @@ import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.feature.delivery.Visit;
 import io.coffer.gateway.store.object.BucketLister;
+import io.coffer.gateway.store.object.ObjectService;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -48,11 +50,15 @@ final class Archives {
     private static final Set<Integer> SKIPPED_STATUSES = Set.of(403, 404);
 
     private final AdminParts parts;
+    private final ObjectService objects;
+    private final DeliveryParts delivery;
     private final Callers callers;
     private final DocumentMemory memory = new DocumentMemory(MEMORY_BYTES);
 
-    Archives(AdminParts parts, Callers callers) {
+    Archives(AdminParts parts, Callers callers, ObjectService objects, DeliveryParts delivery) {
         this.parts = parts;
+        this.objects = objects;
+        this.delivery = delivery;
         this.callers = callers;
     }
 
@@ -136,7 +142,7 @@ final class Archives {
             String after = "";
             BucketLister.Page<ObjectVersion> page;
             do {
-                page = parts.objects().list().objects(bucket, folder, "", after, AdminRequest.MAX_LIMIT);
+                page = objects.list().objects(bucket, folder, "", after, AdminRequest.MAX_LIMIT);
                 for (Entry<ObjectVersion> entry : page.entries()) {
                     if (entry instanceof Entry.Item<ObjectVersion>(ObjectVersion object)) {
                         after = object.key();
@@ -224,7 +230,7 @@ final class Archives {
                 throw NamedBuckets.missing(request);
             }
             Visit visit = Downloads.visit(request.signed(), Headers.EMPTY);
-            S3Response object = Downloads.read(parts, request, call, visit, prefix + path, null);
+            S3Response object = Downloads.read(delivery, request, call, visit, prefix + path, null);
             long modified = TimeUnit.SECONDS.toMillis(
                     HttpDate.parse(String.valueOf(object.headers().first("Last-Modified")))
                             .orElse(0));

@@ -32,6 +32,7 @@ import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.delivery.link.Pass;
 import io.coffer.gateway.feature.search.Disclosure;
+import io.coffer.gateway.store.kms.KeyStore;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
@@ -46,16 +47,18 @@ public final class Callers {
     private static final String LIST = "s3:ListBucket";
 
     private final AdminParts parts;
+    private final KeyStore keys;
     private final AdminScopeCheck reach;
     private final NamedBuckets buckets;
     private final AccessCheck access;
     private final FolderAccess folders;
 
-    public Callers(AdminParts parts, AdminScopeCheck reach) {
+    public Callers(AdminParts parts, AdminScopeCheck reach, KeyStore keys, AccessCheck access) {
         this.parts = parts;
+        this.keys = keys;
         this.reach = reach;
         this.buckets = new NamedBuckets(parts, reach);
-        this.access = parts.delivery().access();
+        this.access = access;
         this.folders = new FolderAccess(access, parts.resources());
     }
 
@@ -271,14 +274,13 @@ public final class Callers {
         void requireKeyOf(ObjectVersion version) throws RequestException {
             Encryption encryption = version.attributes().encryption();
             if (encryption != null && encryption.method() == Encryption.Method.MANAGED_KEY && !isFullOperator()) {
-                ObjectEncryption.requireDecrypt(signed, parts.keys().kept(encryption.key()));
+                ObjectEncryption.requireDecrypt(signed, keys.kept(encryption.key()));
             }
         }
 
         /** Whether the caller may decrypt with every key that objects of the bucket can be under. */
         boolean decryptsAll() throws RequestException {
-            for (MasterKey key :
-                    isFullOperator() ? List.<MasterKey>of() : parts.keys().keys()) {
+            for (MasterKey key : isFullOperator() ? List.<MasterKey>of() : keys.keys()) {
                 if (key.serves(bucket.owner()) && !decrypts(key)) {
                     return false;
                 }

@@ -6,10 +6,13 @@ import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.gateway.access.browser.BrowserSessions;
+import io.coffer.gateway.access.browser.ClientAddresses;
 import io.coffer.gateway.api.admin.route.AdminParts;
-import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.DeliveryParts;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.feature.domain.Domains;
+import io.coffer.gateway.store.object.ObjectService;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,13 +24,18 @@ public final class DeliveryRoutes {
 
     private DeliveryRoutes() {}
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
-        Callers callers = new Callers(parts, reach);
-        HostOperations hosts = new HostOperations(parts, callers);
-        LinkBooks books = new LinkBooks(parts);
+    public static List<Route> of(
+            AdminParts parts,
+            Callers callers,
+            ObjectService objects,
+            ClientAddresses addresses,
+            Domains domains,
+            DeliveryParts delivery) {
+        HostOperations hosts = new HostOperations(parts, callers, domains, delivery);
+        LinkBooks books = new LinkBooks(parts, delivery);
         return Stream.of(
-                        host(hosts, new Downloads(parts, callers), new Archives(parts, callers)),
-                        links(new LinkOperations(parts, callers, hosts, books)),
+                        host(hosts, new Downloads(callers, delivery), new Archives(parts, callers, objects, delivery)),
+                        links(new LinkOperations(parts, callers, hosts, books, addresses, delivery)),
                         keys(new SigningKeyOperations(parts, callers, books)))
                 .flatMap(List::stream)
                 .toList();

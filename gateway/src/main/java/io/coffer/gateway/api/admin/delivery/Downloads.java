@@ -4,8 +4,8 @@ import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.access.request.Permit;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.DeliveryParts;
 import io.coffer.gateway.api.admin.route.Download;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads an object through the admin interface: as it is stored now, past the cache, and whatever the delivery policy is. Thread-safe. */
 final class Downloads {
-    private final AdminParts parts;
+    private final DeliveryParts delivery;
     private final Callers callers;
 
-    Downloads(AdminParts parts, Callers callers) {
-        this.parts = parts;
+    Downloads(Callers callers, DeliveryParts delivery) {
+        this.delivery = delivery;
         this.callers = callers;
     }
 
@@ -44,7 +44,7 @@ final class Downloads {
         boolean pdf = request.switchedOn("pdf");
         Callers.Call call = callers.ofReader(request, key, versionId);
         Visit visit = visit(request.signed(), request.signed().headers());
-        S3Response object = read(parts, request, call, visit, key, versionId);
+        S3Response object = read(delivery, request, call, visit, key, versionId);
         return new Download(visit, guarded(object, key.substring(key.lastIndexOf('/') + 1), pdf));
     }
 
@@ -59,7 +59,7 @@ final class Downloads {
 
     /** Authorises and opens one object. The caller sends or closes its body. */
     static S3Response read(
-            AdminParts parts,
+            DeliveryParts delivery,
             AdminRequest request,
             Callers.Call call,
             Visit visit,
@@ -76,7 +76,7 @@ final class Downloads {
             permit.check(version);
             call.requireKeyOf(version);
         });
-        ObjectServer objects = new ObjectServer(parts.delivery().objects().at(VersionIds.of(versionId)));
+        ObjectServer objects = new ObjectServer(delivery.objects().at(VersionIds.of(versionId)));
         try {
             return objects.answer(visit, call.bucket(), key, terms);
         } catch (RequestException e) {

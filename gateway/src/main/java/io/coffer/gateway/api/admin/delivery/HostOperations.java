@@ -5,6 +5,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.DeliveryParts;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.Keys;
@@ -18,6 +19,7 @@ import io.coffer.gateway.feature.delivery.PublicAddresses;
 import io.coffer.gateway.feature.delivery.PurgeOrders;
 import io.coffer.gateway.feature.delivery.link.LinkPath;
 import io.coffer.gateway.feature.domain.Domain;
+import io.coffer.gateway.feature.domain.Domains;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -28,6 +30,8 @@ final class HostOperations {
     private static final Pattern HOST = Pattern.compile("(?i)https?://([^/:]+)");
 
     private final AdminParts parts;
+    private final Domains domains;
+    private final DeliveryParts delivery;
     private final Callers callers;
     private final PurgeOrders purges;
     private final PurgeHook hook;
@@ -55,11 +59,13 @@ final class HostOperations {
             @Meaning("Whether it opens without a signed link.")
             boolean isPublic) {}
 
-    HostOperations(AdminParts parts, Callers callers) {
+    HostOperations(AdminParts parts, Callers callers, Domains domains, DeliveryParts delivery) {
         this.parts = parts;
+        this.domains = domains;
+        this.delivery = delivery;
         this.callers = callers;
         this.purges = new PurgeOrders(parts.metadata());
-        this.hook = new PurgeHook(parts.delivery().outbound());
+        this.hook = new PurgeHook(delivery.outbound());
     }
 
     Delivery show(AdminRequest request) throws AdminException, RequestException {
@@ -85,13 +91,13 @@ final class HostOperations {
 
     private Delivery describe(Bucket bucket, Switches switches) throws RequestException {
         Choices.DeliveryPolicy policy = switches.get(Switch.DELIVERY_POLICY);
-        DeliveryAccess.State state = parts.delivery().openness().of(bucket, switches);
+        DeliveryAccess.State state = delivery.openness().of(bucket, switches);
         return new Delivery(
                 bucket.name(),
                 Switch.DELIVERY_POLICY.print(policy),
                 Switch.DELIVERY_POLICY.print(state.policy()),
                 state.policy() == policy ? "" : state.why(),
-                parts.delivery().addresses().of(bucket, switches).orElse(""));
+                delivery.addresses().of(bucket, switches).orElse(""));
     }
 
     ObjectAddress address(AdminRequest request) throws AdminException, RequestException {
@@ -115,7 +121,7 @@ final class HostOperations {
     /** A bucket's owner can set any address, even another tenant's. So that address counts only if it is at one of the bucket's own domains. */
     private String trustedAddress(Callers.Call call) throws RefusedException, RequestException {
         Bucket bucket = call.bucket();
-        PublicAddresses addresses = parts.delivery().addresses();
+        PublicAddresses addresses = delivery.addresses();
         String asked = addresses.of(bucket, call.switches()).orElse("");
         String given = addresses
                 .of(bucket, parts.profiles().ofOperators(bucket.owner()))
@@ -124,17 +130,16 @@ final class HostOperations {
         if (asked.equals(given) || !host.lookingAt()) {
             return given;
         }
-        Domain domain = parts.domains().all().get(HostNames.normalize(host.group(1)));
+        Domain domain = domains.all().get(HostNames.normalize(host.group(1)));
         return domain != null && domain.bucketId().equals(bucket.id()) ? asked : given;
     }
 
     DeliveryAccess.State stateOf(Callers.Call call) throws RequestException {
-        return parts.delivery().openness().of(call.bucket(), call.switches());
+        return delivery.openness().of(call.bucket(), call.switches());
     }
 
     String addressOf(Callers.Call call) throws AdminException {
-        return parts.delivery()
-                .addresses()
+        return delivery.addresses()
                 .of(call.bucket(), call.switches())
                 .orElseThrow(
                         () -> new AdminException(

@@ -5,6 +5,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.DeliveryParts;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.delivery.link.LinkBook;
@@ -17,6 +18,7 @@ final class LinkBooks {
     private static final int MAX_BYTES = 1_000_000;
 
     private final AdminParts parts;
+    private final DeliveryParts delivery;
     private final Sealer sealer;
 
     @FunctionalInterface
@@ -24,14 +26,15 @@ final class LinkBooks {
         LinkBook of(LinkBook before) throws RequestException;
     }
 
-    LinkBooks(AdminParts parts) {
+    LinkBooks(AdminParts parts, DeliveryParts delivery) {
         this.parts = parts;
-        this.sealer = parts.delivery().sealer();
+        this.delivery = delivery;
+        this.sealer = delivery.sealer();
     }
 
     /** Without the links that have ended. */
     LinkBook read(Bucket bucket) throws RequestException {
-        return live(LinkBook.of(bucket, parts.delivery().documents(), sealer));
+        return live(LinkBook.of(bucket, delivery.documents(), sealer));
     }
 
     /** Changes the book as it is stored by then, and drops the links that have ended. */

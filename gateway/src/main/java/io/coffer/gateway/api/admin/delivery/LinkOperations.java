@@ -3,9 +3,11 @@ package io.coffer.gateway.api.admin.delivery;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.gateway.access.browser.ClientAddresses;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.DeliveryParts;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
@@ -37,6 +39,8 @@ final class LinkOperations {
             Pattern.compile("(?i)https?://(([^/:]+\\.)?localhost|127\\.[0-9.]+|\\[::1])(:[0-9]+)?/");
 
     private final AdminParts parts;
+    private final ClientAddresses addresses;
+    private final DeliveryParts delivery;
     private final Callers callers;
     private final HostOperations hosts;
     private final LinkBooks books;
@@ -103,8 +107,16 @@ final class LinkOperations {
         }
     }
 
-    LinkOperations(AdminParts parts, Callers callers, HostOperations hosts, LinkBooks books) {
+    LinkOperations(
+            AdminParts parts,
+            Callers callers,
+            HostOperations hosts,
+            LinkBooks books,
+            ClientAddresses addresses,
+            DeliveryParts delivery) {
         this.parts = parts;
+        this.addresses = addresses;
+        this.delivery = delivery;
         this.callers = callers;
         this.hosts = hosts;
         this.books = books;
@@ -151,10 +163,9 @@ final class LinkOperations {
     /** A link leads to the bucket's delivery host, or to the S3 address if it has none. */
     private String url(AdminRequest request, Callers.Call call, ListedLink link) throws AdminException {
         String key = link.pass().path();
-        String s3 = parts.addresses().s3(request.signed().headers());
+        String s3 = addresses.s3(request.signed().headers());
         return s3.isEmpty()
-                        || parts.delivery()
-                                .addresses()
+                        || delivery.addresses()
                                 .of(call.bucket(), call.switches())
                                 .isPresent()
                 ? hosts.addressOf(call) + LinkPath.of(link.token(), key)

@@ -16,6 +16,7 @@ import io.coffer.gateway.api.admin.route.NamedBuckets;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.event.BucketEvents;
 import io.coffer.gateway.feature.event.sender.TargetId;
 import io.coffer.gateway.store.change.ChangeLogs;
 import java.util.ArrayList;
@@ -65,8 +66,8 @@ final class BacklogOperations {
 
     private record Subscriber(BucketId bucket, String consumer) {}
 
-    BacklogOperations(AdminParts parts, AdminScopeCheck reach) {
-        this.logs = parts.events().logs();
+    BacklogOperations(AdminParts parts, AdminScopeCheck reach, BucketEvents events) {
+        this.logs = events.logs();
         this.buckets = new NamedBuckets(parts, reach);
     }
 

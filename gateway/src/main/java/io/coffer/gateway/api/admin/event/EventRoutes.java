@@ -10,6 +10,7 @@ import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.feature.event.BucketEvents;
 import java.util.List;
 
 /** The routes for events. A target of the cluster may reach private networks, so only FULL operators set one. */
@@ -34,9 +35,9 @@ public final class EventRoutes {
 
     private EventRoutes() {}
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
-        TargetOperations targets = new TargetOperations(parts, reach);
-        BacklogOperations backlog = new BacklogOperations(parts, reach);
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, BucketEvents events) {
+        TargetOperations targets = new TargetOperations(reach, events);
+        BacklogOperations backlog = new BacklogOperations(parts, reach, events);
         return List.of(
                 route("ListEventTargets", "GET event-targets", READ_ONLY, "Lists the event targets of the cluster.")
                         .lists(TargetOperations.ListedEventTarget.class, targets::listOfCluster),

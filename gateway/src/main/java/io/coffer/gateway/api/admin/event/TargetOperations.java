@@ -3,7 +3,6 @@ package io.coffer.gateway.api.admin.event;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -80,8 +79,8 @@ final class TargetOperations {
             @Meaning("The key of a webhook's signatures, which is never shown again.")
             String signingSecret) {}
 
-    TargetOperations(AdminParts parts, AdminScopeCheck reach) {
-        this.events = parts.events();
+    TargetOperations(AdminScopeCheck reach, BucketEvents events) {
+        this.events = events;
         this.reach = reach;
     }
 

@@ -41,8 +41,8 @@ final class DomainOperations {
         Domain run() throws DomainException, RefusedException, RequestException;
     }
 
-    DomainOperations(AdminParts parts) {
-        this.domains = parts.domains();
+    DomainOperations(AdminParts parts, Domains domains) {
+        this.domains = domains;
         this.metadata = parts.metadata();
     }
 

@@ -7,6 +7,7 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.feature.domain.Domains;
 import java.util.List;
 
 /**
@@ -16,8 +17,8 @@ import java.util.List;
 public final class HostRoutes {
     private HostRoutes() {}
 
-    public static List<Route> of(AdminParts parts) {
-        DomainOperations domains = new DomainOperations(parts);
+    public static List<Route> of(AdminParts parts, Domains customDomains) {
+        DomainOperations domains = new DomainOperations(parts, customDomains);
         Field certificate = Field.text("certificate", "The chain in PEM, the domain's certificate first.");
         Field key =
                 Field.text("key", "Its private key in PEM, unless the chain's text has it. It is never shown again.");

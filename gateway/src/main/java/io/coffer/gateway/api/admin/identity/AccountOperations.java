@@ -56,12 +56,12 @@ final class AccountOperations {
     private final Suspensions suspensions;
     private final AdminScopeCheck reach;
 
-    AccountOperations(AdminParts parts, AdminScopeCheck reach) {
+    AccountOperations(AdminParts parts, AdminScopeCheck reach, Federation federation, Quotas quotas) {
         this.buckets = parts.buckets();
         this.accounts = parts.accounts();
         this.identities = parts.identities();
-        this.federation = parts.federation();
-        this.quotas = parts.quotas();
+        this.federation = federation;
+        this.quotas = quotas;
         this.suspensions = new Suspensions(parts);
         this.reach = reach;
     }

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.identity.Group;
 import io.coffer.common.metadata.identity.PolicyHolder;
 import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.User;
+import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.identity.Entities;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
@@ -36,12 +37,12 @@ final class EntityRoutes {
 
     private EntityRoutes() {}
 
-    static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
+    static List<Route> of(AdminParts parts, AdminScopeCheck reach, Federation federation) {
         NamedEntities named = new NamedEntities(parts, reach);
         PolicyOperations policies = new PolicyOperations(parts, named);
         InlinePolicyOperations inline = new InlinePolicyOperations(parts, named);
         return Stream.of(
-                        users(new UserOperations(parts, named, reach)),
+                        users(new UserOperations(parts, named, reach, federation)),
                         new SshKeyRoutes(parts, named).routes(),
                         groups(new GroupOperations(parts, named)),
                         roles(new RoleOperations(parts, named)),

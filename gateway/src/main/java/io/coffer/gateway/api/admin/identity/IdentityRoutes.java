@@ -5,12 +5,16 @@ import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Access.SIGNED;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
+import io.coffer.gateway.access.browser.BrowserSessions;
+import io.coffer.gateway.access.federation.Federation;
+import io.coffer.gateway.access.settings.NewBuckets;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.Sender;
+import io.coffer.gateway.feature.quota.Quotas;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,16 +25,22 @@ public final class IdentityRoutes {
 
     private IdentityRoutes() {}
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
+    public static List<Route> of(
+            AdminParts parts,
+            AdminScopeCheck reach,
+            Federation federation,
+            BrowserSessions browsers,
+            NewBuckets newBuckets,
+            Quotas quotas) {
         return Stream.of(
                         rights(new RightsOperations(parts, reach)),
                         tenants(new TenantOperations(parts, reach)),
-                        accounts(new AccountOperations(parts, reach)),
+                        accounts(new AccountOperations(parts, reach, federation, quotas)),
                         accountSettings(
                                 new AccountBlockOperations(reach, parts),
-                                new AccountOwnershipOperations(reach, parts.newBuckets())),
-                        new PasswordRoutes(parts, reach).routes(),
-                        EntityRoutes.of(parts, reach),
+                                new AccountOwnershipOperations(reach, newBuckets)),
+                        new PasswordRoutes(parts, reach, browsers).routes(),
+                        EntityRoutes.of(parts, reach, federation),
                         keys(new KeyOperations(parts, reach), new KeyLists(parts, reach)))
                 .flatMap(List::stream)
                 .toList();

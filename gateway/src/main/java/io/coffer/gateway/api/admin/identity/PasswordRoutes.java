@@ -8,6 +8,7 @@ import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.Session;
 import io.coffer.common.metadata.identity.User;
+import io.coffer.gateway.access.browser.BrowserSessions;
 import io.coffer.gateway.access.browser.SignedIn;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Passwords;
@@ -23,7 +24,7 @@ import io.coffer.gateway.core.policy.Principal;
 import java.util.List;
 
 /** The routes for the password of an account's root, and for the caller's own. Thread-safe. */
-record PasswordRoutes(AdminParts parts, AdminScopeCheck reach) {
+record PasswordRoutes(AdminParts parts, AdminScopeCheck reach, BrowserSessions browsers) {
     private static final String CHANGE = "iam:ChangePassword";
 
     List<Route> routes() {
@@ -94,11 +95,10 @@ record PasswordRoutes(AdminParts parts, AdminScopeCheck reach) {
     /** The change has ended the caller's session together with all others. */
     private void staySignedIn(AdminRequest request, Lineage lineage) throws RequestException {
         if (request.browser().session().isPresent()) {
-            SignedIn next = parts.browsers().begin(lineage, Session.Terms.NONE);
+            SignedIn next = browsers.begin(lineage, Session.Terms.NONE);
             request.browser()
-                    .setCookie(parts.browsers()
-                            .cookie()
-                            .set(next.token(), request.signed().secure()));
+                    .setCookie(
+                            browsers.cookie().set(next.token(), request.signed().secure()));
         }
     }
 }

@@ -34,11 +34,11 @@ final class UserOperations {
     private final NamedEntities named;
     private final AdminScopeCheck reach;
 
-    UserOperations(AdminParts parts, NamedEntities named, AdminScopeCheck reach) {
+    UserOperations(AdminParts parts, NamedEntities named, AdminScopeCheck reach, Federation federation) {
         this.entities = parts.identities().entities();
         this.keys = parts.identities().keys();
         this.passwords = parts.identities().passwords();
-        this.federation = parts.federation();
+        this.federation = federation;
         this.named = named;
         this.reach = reach;
     }

@@ -36,8 +36,8 @@ final class InspectionOperations {
     private final AdminScopeCheck reach;
     private final InstantSource clock;
 
-    InspectionOperations(AdminParts parts, AdminScopeCheck reach) {
-        this.inspection = parts.inspection();
+    InspectionOperations(AdminParts parts, AdminScopeCheck reach, Inspection inspection) {
+        this.inspection = inspection;
         this.reach = reach;
         this.clock = parts.clock();
     }

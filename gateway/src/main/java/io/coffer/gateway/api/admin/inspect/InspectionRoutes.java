@@ -7,14 +7,15 @@ import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.feature.inspect.Inspection;
 import java.util.List;
 
 /** The routes that collect records from all nodes. */
 public final class InspectionRoutes {
     private InspectionRoutes() {}
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
-        InspectionOperations operations = new InspectionOperations(parts, reach);
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Inspection inspection) {
+        InspectionOperations operations = new InspectionOperations(parts, reach, inspection);
         return List.of(
                 route(
                                 "SearchAuditLog",

@@ -8,6 +8,7 @@ import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.audit.Redaction;
+import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.inspect.ProcessView;
 import io.coffer.gateway.feature.inspect.Processes;
 import io.coffer.gateway.store.peer.Omission;
@@ -67,14 +68,18 @@ final class SupportBundle {
     private static final int MAX_REASON = 300;
 
     private final AdminParts parts;
+    private final Inspection inspection;
+    private final String version;
     private final Processes processes;
     private final List<Route> routes;
     private final Semaphore oneAtATime = new Semaphore(1);
 
     /** @param routes all routes of the API; the list is complete before the first request */
-    SupportBundle(AdminParts parts, List<Route> routes) {
+    SupportBundle(AdminParts parts, List<Route> routes, Inspection inspection, String version) {
         this.parts = parts;
-        this.processes = parts.inspection().processes();
+        this.inspection = inspection;
+        this.version = version;
+        this.processes = inspection.processes();
         this.routes = routes;
     }
 
@@ -168,8 +173,8 @@ final class SupportBundle {
         Archive finish() {
             StringBuilder text = new StringBuilder("Support bundle of Coffer %s, made by %s at %s\n\n"
                     .formatted(
-                            parts.version(),
-                            parts.inspection().peers().self().name(),
+                            version,
+                            inspection.peers().self().name(),
                             Times.text(parts.clock().millis())));
             text.append(missing.isEmpty() ? "Nothing is missing.\n" : "Missing:\n");
             missing.forEach(line -> text.append("- ").append(line).append('\n'));

@@ -7,6 +7,7 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.feature.inspect.Inspection;
 import java.util.List;
 
 /** The routes for troubleshooting: live requests, log levels and the support bundle. */
@@ -16,9 +17,9 @@ public final class SupportRoutes {
     private SupportRoutes() {}
 
     /** @param all the routes of the API, whose answers the bundle includes */
-    public static List<Route> of(AdminParts parts, List<Route> all) {
-        TraceOperations traces = new TraceOperations(parts);
-        LogLevelOperations levels = new LogLevelOperations(parts.inspection().processes());
+    public static List<Route> of(AdminParts parts, List<Route> all, Inspection inspection, String version) {
+        TraceOperations traces = new TraceOperations(parts, inspection);
+        LogLevelOperations levels = new LogLevelOperations(inspection.processes());
         return List.of(
                 route("StartTrace", "POST trace", READ_ONLY, "Starts to follow the S3 requests of all gateways.")
                         .answers(TraceOperations.TraceStart.class, traces::start),
@@ -59,6 +60,6 @@ public final class SupportRoutes {
                                 OPERATIONS,
                                 "Returns a ZIP file with the state of the cluster and the settings, logs, threads and metrics of its nodes, without secrets.")
                         .query(NODE)
-                        .archives(new SupportBundle(parts, all)::make));
+                        .archives(new SupportBundle(parts, all, inspection, version)::make));
     }
 }

@@ -5,6 +5,7 @@ import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.inspect.LiveRequests;
 import io.coffer.gateway.feature.inspect.RecentRequest;
 import io.coffer.gateway.store.peer.Omission;
@@ -12,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Follows live requests. The start is a route of its own, so that the audit log has one record for a trace and not one for each poll. Thread-safe. */
-record TraceOperations(AdminParts parts) {
+record TraceOperations(AdminParts parts, Inspection inspection) {
     record TraceStart(
             @Meaning("The value of after for the first poll.")
             String next) {}
@@ -43,7 +44,7 @@ record TraceOperations(AdminParts parts) {
                 Times.duration("slow", request.parameter("slow"), Duration.ZERO).toMillis(),
                 InspectionOperations.text(request, "text"));
         try {
-            LiveRequests.Batch batch = parts.inspection().live().after(request.parameter("after"), filter);
+            LiveRequests.Batch batch = inspection.live().after(request.parameter("after"), filter);
             return new TraceBatch(batch.requests(), batch.next(), batch.missed(), batch.more(), batch.omissions());
         } catch (IllegalArgumentException e) {
             throw AdminException.invalid("'after' must be the field next of the previous answer");

@@ -64,15 +64,15 @@ public final class InventoryRoutes {
 
             @Meaning("The cause of that failure.") String failure) {}
 
-    private InventoryRoutes(AdminParts parts, AdminScopeCheck reach) {
-        inventories = parts.inventories();
+    private InventoryRoutes(AdminParts parts, AdminScopeCheck reach, Inventories inventories) {
+        this.inventories = inventories;
         buckets = parts.buckets();
         named = new NamedBuckets(parts, reach);
         clock = parts.clock();
     }
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
-        InventoryRoutes operations = new InventoryRoutes(parts, reach);
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Inventories inventories) {
+        InventoryRoutes operations = new InventoryRoutes(parts, reach, inventories);
         return List.of(
                 route(
                                 "ListInventories",

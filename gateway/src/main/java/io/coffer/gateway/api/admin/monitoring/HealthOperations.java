@@ -25,9 +25,11 @@ import org.jspecify.annotations.Nullable;
 /** Alarms, fault tolerance, capacity and certificates in the admin API. Thread-safe. */
 final class HealthOperations {
     private final AdminParts parts;
+    private final ClusterHealth health;
 
-    HealthOperations(AdminParts parts) {
+    HealthOperations(AdminParts parts, ClusterHealth health) {
         this.parts = parts;
+        this.health = health;
     }
 
     record HealthReport(
@@ -105,7 +107,7 @@ final class HealthOperations {
             String lastError) {}
 
     HealthReport show(AdminRequest request) throws RefusedException {
-        ClusterHealth.Checked checked = parts.health().check();
+        ClusterHealth.Checked checked = health.check();
         return new HealthReport(
                 ListedAlarm.of(checked.alarms()),
                 checked.findings().map(Findings::tolerance).orElse(List.of()).stream()
@@ -119,7 +121,7 @@ final class HealthOperations {
         ClusterMap map =
                 parts.metadata().query(new ClusterQuery.GetClusterMap()).map();
         long now = parts.clock().millis();
-        return Page.all(parts.health().certificates().all(map).stream()
+        return Page.all(health.certificates().all(map).stream()
                 .map(one -> new ListedCertificate(
                         one.kind(),
                         one.name(),

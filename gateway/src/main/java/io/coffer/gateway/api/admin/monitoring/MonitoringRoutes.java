@@ -9,18 +9,27 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.branding.Branding;
+import io.coffer.gateway.feature.branding.StoredBranding;
+import io.coffer.gateway.feature.health.ClusterHealth;
+import io.coffer.gateway.feature.history.History;
 import java.util.List;
 
 /** The routes for alarms, the history, certificates and branding. */
 public final class MonitoringRoutes {
     private MonitoringRoutes() {}
 
-    public static List<Route> of(AdminParts parts) {
-        HealthOperations health = new HealthOperations(parts);
-        HistoryOperations history = new HistoryOperations(parts.history());
-        BrandingOperations branding = new BrandingOperations(parts.branding());
-        DestinationOperations destinations = new DestinationOperations(parts.alarmDelivery());
+    public static List<Route> of(
+            AdminParts parts,
+            AlarmDelivery alarmDelivery,
+            ClusterHealth clusterHealth,
+            History recorded,
+            StoredBranding storedBranding) {
+        HealthOperations health = new HealthOperations(parts, clusterHealth);
+        HistoryOperations history = new HistoryOperations(recorded);
+        BrandingOperations branding = new BrandingOperations(storedBranding);
+        DestinationOperations destinations = new DestinationOperations(alarmDelivery);
         return List.of(
                 route(
                                 "GetHealth",

@@ -9,7 +9,6 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.text.SavedText;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -94,13 +93,13 @@ public final class PairRoutes {
             @Meaning("Why the other site was not told; empty if it was.")
             String error) {}
 
-    private PairRoutes(AdminParts parts) {
-        pairs = parts.pairs();
-        remotes = parts.remotes();
+    private PairRoutes(Remotes remotes, Pairs pairs) {
+        this.pairs = pairs;
+        this.remotes = remotes;
     }
 
-    public static List<Route> of(AdminParts parts) {
-        PairRoutes operations = new PairRoutes(parts);
+    public static List<Route> of(Remotes remotes, Pairs pairs) {
+        PairRoutes operations = new PairRoutes(remotes, pairs);
         return List.of(
                 route(
                                 "GetPair",

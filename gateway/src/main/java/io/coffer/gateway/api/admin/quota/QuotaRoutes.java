@@ -51,8 +51,8 @@ public final class QuotaRoutes {
         this.quotas = quotas;
     }
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
-        QuotaRoutes routes = new QuotaRoutes(parts.quotas());
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Quotas quotas) {
+        QuotaRoutes routes = new QuotaRoutes(quotas);
         NamedBuckets buckets = new NamedBuckets(parts, reach);
         return Stream.of(
                         List.of(route(

@@ -47,13 +47,14 @@ public final class RateLimitRoutes {
     private final RateLimits limits;
     private final RateShares shares;
 
-    private RateLimitRoutes(AdminParts parts) {
-        this.limits = parts.rateLimits();
-        this.shares = parts.rateShares();
+    private RateLimitRoutes(RateLimits rateLimits, RateShares rateShares) {
+        this.limits = rateLimits;
+        this.shares = rateShares;
     }
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
-        RateLimitRoutes routes = new RateLimitRoutes(parts);
+    public static List<Route> of(
+            AdminParts parts, AdminScopeCheck reach, RateLimits rateLimits, RateShares rateShares) {
+        RateLimitRoutes routes = new RateLimitRoutes(rateLimits, rateShares);
         NamedBuckets buckets = new NamedBuckets(parts, reach);
         NamedEntities entities = new NamedEntities(parts, reach);
         return Stream.of(

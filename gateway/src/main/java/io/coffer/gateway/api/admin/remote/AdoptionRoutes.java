@@ -25,6 +25,7 @@ import io.coffer.gateway.feature.replication.adopt.Adoption;
 import io.coffer.gateway.feature.replication.adopt.AdoptionProgress;
 import io.coffer.gateway.feature.replication.adopt.Adoptions;
 import io.coffer.gateway.feature.replication.transfer.SetAside;
+import io.coffer.gateway.store.remote.Remotes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class AdoptionRoutes {
     private static final String OF_BUCKET = "buckets/{bucket}/adoption";
 
     private final AdminParts parts;
+    private final Remotes remotes;
     private final Adoptions adoptions;
     private final NamedBuckets buckets;
 
@@ -76,14 +78,15 @@ public final class AdoptionRoutes {
             @Meaning("Whether more versions have failed than are named.")
             boolean moreFailed) {}
 
-    private AdoptionRoutes(AdminParts parts, AdminScopeCheck reach) {
+    private AdoptionRoutes(AdminParts parts, AdminScopeCheck reach, Remotes remotes, Adoptions adoptions) {
         this.parts = parts;
-        this.adoptions = parts.adoptions();
+        this.remotes = remotes;
+        this.adoptions = adoptions;
         this.buckets = new NamedBuckets(parts, reach);
     }
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
-        AdoptionRoutes operations = new AdoptionRoutes(parts, reach);
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Remotes remotes, Adoptions adoptions) {
+        AdoptionRoutes operations = new AdoptionRoutes(parts, reach, remotes, adoptions);
         return List.of(
                 route(
                                 "ListAdoptions",
@@ -191,7 +194,7 @@ public final class AdoptionRoutes {
         if (source.isLocal()) {
             throw AdminException.invalid("the source must be REMOTE/BUCKET");
         }
-        if (parts.remotes().find(source.remote()).isEmpty()) {
+        if (remotes.find(source.remote()).isEmpty()) {
             throw AdminException.noSuchRemote(source.remote());
         }
         try {

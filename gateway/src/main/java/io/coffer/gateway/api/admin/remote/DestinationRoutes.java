@@ -7,7 +7,6 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
@@ -15,6 +14,7 @@ import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.replication.Replications;
 import io.coffer.gateway.feature.replication.link.DestinationOwners;
 import io.coffer.gateway.store.remote.Remote;
 import io.coffer.gateway.store.remote.RemoteClaim;
@@ -37,14 +37,14 @@ public final class DestinationRoutes {
             @Meaning("The names of the accounts to which it belongs. A deleted account appears with its id.")
             List<String> accounts) {}
 
-    private DestinationRoutes(AdminParts parts, AdminScopeCheck reach) {
-        this.remotes = parts.remotes();
-        this.owners = parts.replications().site().owners();
+    private DestinationRoutes(AdminScopeCheck reach, Remotes remotes, Replications replications) {
+        this.remotes = remotes;
+        this.owners = replications.site().owners();
         this.reach = reach;
     }
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
-        DestinationRoutes operations = new DestinationRoutes(parts, reach);
+    public static List<Route> of(AdminScopeCheck reach, Remotes remotes, Replications replications) {
+        DestinationRoutes operations = new DestinationRoutes(reach, remotes, replications);
         return List.of(
                 route(
                                 "ListRemoteBuckets",

@@ -22,12 +22,14 @@ import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.replication.adopt.Adoption;
+import io.coffer.gateway.feature.replication.adopt.Adoptions;
 import io.coffer.gateway.store.remote.Remote;
 import io.coffer.gateway.store.remote.RemoteClient;
 import io.coffer.gateway.store.remote.RemoteException;
 import io.coffer.gateway.store.remote.Remotes;
 import io.coffer.gateway.store.tier.ClassCatalog;
 import io.coffer.gateway.store.tier.LockSettings;
+import io.coffer.gateway.store.tier.Tiers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +41,8 @@ public final class RemoteRoutes {
     private static final long MIN_BYTES_PER_SECOND = 64 << 10;
 
     private final AdminParts parts;
+    private final Adoptions adoptions;
+    private final Tiers tiers;
     private final Remotes remotes;
     private final ClassCatalog classes;
     private final AdminScopeCheck reach;
@@ -58,15 +62,18 @@ public final class RemoteRoutes {
             @Meaning("The limit of replication and adoption; 0 for none.")
             long bytesPerSecond) {}
 
-    private RemoteRoutes(AdminParts parts, AdminScopeCheck reach) {
+    private RemoteRoutes(AdminParts parts, AdminScopeCheck reach, Remotes remotes, Adoptions adoptions, Tiers tiers) {
         this.parts = parts;
-        this.remotes = parts.remotes();
-        this.classes = parts.tiers().classes();
+        this.adoptions = adoptions;
+        this.tiers = tiers;
+        this.remotes = remotes;
+        this.classes = tiers.classes();
         this.reach = reach;
     }
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
-        RemoteRoutes operations = new RemoteRoutes(parts, reach);
+    public static List<Route> of(
+            AdminParts parts, AdminScopeCheck reach, Remotes remotes, Adoptions adoptions, Tiers tiers) {
+        RemoteRoutes operations = new RemoteRoutes(parts, reach, remotes, adoptions, tiers);
         return List.of(
                 route("ListRemotes", "GET remotes", READ_ONLY, "Lists the other S3 stores that the cluster knows.")
                         .lists(ListedRemote.class, operations::list),
@@ -180,7 +187,7 @@ public final class RemoteRoutes {
             if (tier != null
                     && tier.remote().equals(remote.name())
                     && (moves || defined.takesLocked())
-                    && !parts.tiers().mayMove(defined, remote.endpoint(), remote.accessKey())) {
+                    && !tiers.mayMove(defined, remote.endpoint(), remote.accessKey())) {
                 throw new AdminException(
                         409,
                         "InUse",
@@ -195,7 +202,7 @@ public final class RemoteRoutes {
     private void requireSameStore(Remote remote) throws AdminException, RequestException {
         try (RemoteClient client = remotes.open(remote)) {
             for (Adopting one : adoptingFrom(remote.name())) {
-                if (!parts.adoptions().leadsToOldStore(one.bucket(), one.adoption(), client)) {
+                if (!adoptions.leadsToOldStore(one.bucket(), one.adoption(), client)) {
                     throw one.inUse(", and the new endpoint does not have its versions");
                 }
             }
@@ -219,7 +226,7 @@ public final class RemoteRoutes {
         for (String after = ""; after != null; ) {
             BucketsReply page = parts.buckets().list(null, "", after, "", Query.MAX_PAGE);
             for (Bucket bucket : page.buckets()) {
-                parts.adoptions()
+                adoptions
                         .of(bucket)
                         .filter(one -> one.remote().equals(remote))
                         .ifPresent(one -> adopting.add(new Adopting(bucket, one)));

@@ -113,14 +113,14 @@ public final class ReplicationRoutes {
             String versionId,
             String detail) {}
 
-    private ReplicationRoutes(AdminParts parts, AdminScopeCheck reach) {
+    private ReplicationRoutes(AdminParts parts, AdminScopeCheck reach, Replications replications) {
         this.parts = parts;
-        this.replications = parts.replications();
+        this.replications = replications;
         this.buckets = new NamedBuckets(parts, reach);
     }
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
-        ReplicationRoutes operations = new ReplicationRoutes(parts, reach);
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Replications replications) {
+        ReplicationRoutes operations = new ReplicationRoutes(parts, reach, replications);
         return List.of(
                 route(
                                 "ListReplications",

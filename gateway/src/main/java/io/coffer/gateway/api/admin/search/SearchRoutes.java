@@ -67,15 +67,15 @@ public final class SearchRoutes {
         }
     }
 
-    private SearchRoutes(AdminParts parts, AdminScopeCheck reach) {
-        searches = parts.searches();
+    private SearchRoutes(AdminParts parts, AdminScopeCheck reach, Searches searches, Callers callers) {
+        this.searches = searches;
         buckets = parts.buckets();
         named = new NamedBuckets(parts, reach);
-        callers = new Callers(parts, reach);
+        this.callers = callers;
     }
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
-        SearchRoutes routes = new SearchRoutes(parts, reach);
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Searches searches, Callers callers) {
+        SearchRoutes routes = new SearchRoutes(parts, reach, searches, callers);
         return List.of(
                 Route.route(
                                 "SearchBucket",

@@ -3,6 +3,7 @@ package io.coffer.gateway.api.admin.session;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.browser.BrowserSessions;
+import io.coffer.gateway.access.browser.ClientAddresses;
 import io.coffer.gateway.access.browser.SignedIn;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.request.Request;
@@ -23,12 +24,14 @@ import java.util.stream.Stream;
 /** Begins and describes the sessions of browsers. Thread-safe. */
 final class SessionOperations {
     private final AdminParts parts;
+    private final ClientAddresses addresses;
     private final BrowserSessions sessions;
     private final List<Route> routes;
 
-    SessionOperations(AdminParts parts, List<Route> routes) {
+    SessionOperations(AdminParts parts, List<Route> routes, BrowserSessions browsers, ClientAddresses addresses) {
         this.parts = parts;
-        this.sessions = parts.browsers();
+        this.addresses = addresses;
+        this.sessions = browsers;
         this.routes = routes;
     }
 
@@ -91,9 +94,9 @@ final class SessionOperations {
                 session.map(SignedIn::id).orElse(""),
                 session.map(SignedIn::holder).orElse(""),
                 Offers.of(routes, caller, parts.identities().access()),
-                parts.addresses().s3(request.signed().headers()),
-                parts.addresses().swift(request.signed().headers()),
-                parts.addresses().sftp(request.signed().headers()),
+                addresses.s3(request.signed().headers()),
+                addresses.swift(request.signed().headers()),
+                addresses.sftp(request.signed().headers()),
                 Stream.concat(Stream.of(regions.standard()), regions.named().stream())
                         .distinct()
                         .toList(),

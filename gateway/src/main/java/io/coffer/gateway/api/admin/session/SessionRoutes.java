@@ -4,6 +4,9 @@ import static io.coffer.gateway.api.admin.route.Access.SIGNED;
 import static io.coffer.gateway.api.admin.route.Access.UNSIGNED;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
+import io.coffer.gateway.access.browser.BrowserSessions;
+import io.coffer.gateway.access.browser.ClientAddresses;
+import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
@@ -14,9 +17,14 @@ public final class SessionRoutes {
     private SessionRoutes() {}
 
     /** @param all the routes of the admin API, complete by the time of the first request */
-    public static List<Route> of(AdminParts parts, List<Route> all) {
-        SessionOperations sessions = new SessionOperations(parts, all);
-        SignIns signIns = new SignIns(parts);
+    public static List<Route> of(
+            AdminParts parts,
+            List<Route> all,
+            Federation federation,
+            BrowserSessions browsers,
+            ClientAddresses addresses) {
+        SessionOperations sessions = new SessionOperations(parts, all, browsers, addresses);
+        SignIns signIns = new SignIns(parts, federation, browsers);
         return List.of(
                 route(
                                 "GetSignInMethods",

@@ -6,6 +6,7 @@ import io.coffer.common.metadata.identity.Password;
 import io.coffer.common.metadata.identity.Session;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.auth.Secret;
+import io.coffer.gateway.access.browser.BrowserSessions;
 import io.coffer.gateway.access.browser.PendingSignIns;
 import io.coffer.gateway.access.browser.SignedIn;
 import io.coffer.gateway.access.federation.CodeRequest;
@@ -27,7 +28,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Checks the proofs with which people sign in. Thread-safe. */
-record SignIns(AdminParts parts) {
+record SignIns(AdminParts parts, Federation federation, BrowserSessions browsers) {
     /** Longer than any name that exists. */
     private static final int MAX_NAME = 255;
 
@@ -46,8 +47,8 @@ record SignIns(AdminParts parts) {
 
     SignInMethods methods() {
         return new SignInMethods(
-                parts.federation().hasDirectory(),
-                parts.federation().providersOfConsole().stream()
+                federation.hasDirectory(),
+                federation.providersOfConsole().stream()
                         .map(one -> new SignInProvider(
                                 one.name(),
                                 one.console().label().isEmpty()
@@ -62,10 +63,9 @@ record SignIns(AdminParts parts) {
             throw AdminException.invalid("'redirectUri' must be the console's address, without a fragment");
         }
         CodeRequest asked = CodeRequest.of(request.required("provider"), redirectUri, parts.secrets());
-        String url = parts.federation().signInPage(asked, request.flag("fresh"));
+        String url = federation.signInPage(asked, request.flag("fresh"));
         request.browser()
-                .setCookie(
-                        parts.browsers().pending().keep(asked, request.signed().secure()));
+                .setCookie(browsers.pending().keep(asked, request.signed().secure()));
         return new ProviderPage(url);
     }
 
@@ -86,7 +86,7 @@ record SignIns(AdminParts parts) {
 
     private SignedIn withKey(AdminRequest request) throws AdminException, RequestException {
         request.browser().event().detail("method", "key");
-        return parts.browsers().withKey(request.required("accessKey"), Secret.of(request.required("secretKey")));
+        return browsers.withKey(request.required("accessKey"), Secret.of(request.required("secretKey")));
     }
 
     private SignedIn withPassword(AdminRequest request) throws AdminException, RequestException {
@@ -100,8 +100,7 @@ record SignIns(AdminParts parts) {
         Account account = parts.identities().tenants().findAccount(accountName).orElse(null);
         if (account == null || userName.isEmpty()) {
             Password proven = passwords.verifyOfRoot(client, account, password);
-            return parts.browsers()
-                    .begin(Lineage.of(Objects.requireNonNull(account).id(), proven), Session.Terms.NONE);
+            return browsers.begin(Lineage.of(Objects.requireNonNull(account).id(), proven), Session.Terms.NONE);
         }
         User user = passwords.verify(
                 client,
@@ -110,7 +109,7 @@ record SignIns(AdminParts parts) {
                         .find(User.class, account.id(), userName)
                         .orElse(null),
                 password);
-        SignedIn session = parts.browsers().begin(Lineage.of(user), Session.Terms.NONE);
+        SignedIn session = browsers.begin(Lineage.of(user), Session.Terms.NONE);
         if (!Objects.requireNonNull(user.password()).resetRequired()) {
             return session;
         }
@@ -123,7 +122,7 @@ record SignIns(AdminParts parts) {
         Request http = request.signed();
         User changed = passwords.set(Caller.of(session.identity(), http.peer(), http.nowMillis()), user, next, false);
         request.note("passwordChanged", "true");
-        return parts.browsers().begin(Lineage.of(changed), Session.Terms.NONE);
+        return browsers.begin(Lineage.of(changed), Session.Terms.NONE);
     }
 
     private SignedIn withDirectory(AdminRequest request) throws AdminException, RequestException {
@@ -134,16 +133,16 @@ record SignIns(AdminParts parts) {
         if (password.length() > MAX_LDAP_PASSWORD || password.indexOf('\0') >= 0) {
             throw AdminException.invalid("'password' must be a text of at most " + MAX_LDAP_PASSWORD + " characters");
         }
-        return begin(request, parts.federation().withPassword(name, password));
+        return begin(request, federation.withPassword(name, password));
     }
 
     private SignedIn withCode(AdminRequest request) throws AdminException, RequestException {
         Request http = request.signed();
         request.browser().event().detail("method", "openid");
-        PendingSignIns pending = parts.browsers().pending();
+        PendingSignIns pending = browsers.pending();
         CodeRequest asked = pending.require(http.headers(), http.secure(), request.required("state"));
         request.browser().setCookie(pending.forget(http.secure()));
-        return begin(request, parts.federation().withCode(asked, request.required("code"), request.optional("issuer")));
+        return begin(request, federation.withCode(asked, request.required("code"), request.optional("issuer")));
     }
 
     private SignedIn begin(AdminRequest request, Federation.Login login) throws RequestException {
@@ -153,8 +152,8 @@ record SignIns(AdminParts parts) {
                 .detail("origin", login.user().origin())
                 .detail("groups", String.join(", ", person.groups()))
                 .detail("policies", String.join(", ", person.policies().orElse(List.of())));
-        return parts.browsers()
-                .begin(Lineage.of(login.user()), new Session.Terms("", "", List.of(), Map.of(), person.context()));
+        return browsers.begin(
+                Lineage.of(login.user()), new Session.Terms("", "", List.of(), Map.of(), person.context()));
     }
 
     private static String name(AdminRequest request, String field) throws AdminException {

@@ -25,14 +25,14 @@ public final class AccessLogRoutes {
 
     private AccessLogRoutes() {}
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, LogConfigurations logging) {
         NamedBuckets named = new NamedBuckets(parts, reach);
         return List.of(Route.route(
                         "GetAccessLog",
                         "GET buckets/{bucket}/access-log",
                         Access.READ_ONLY.orOwn("s3:GetBucketLogging"),
                         "Shows whether the access log of a bucket is delivered.")
-                .answers(AccessLogState.class, request -> show(parts.logging(), named.allowed(request))));
+                .answers(AccessLogState.class, request -> show(logging, named.allowed(request))));
     }
 
     private static AccessLogState show(LogConfigurations configurations, Bucket bucket) throws RequestException {

@@ -27,6 +27,7 @@ import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.tier.Tiers;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,12 +40,12 @@ final class ConversionRoutes {
     private final ProtectionOperations policies;
     private final SwitchSource switches;
 
-    ConversionRoutes(AdminParts parts, AdminScopeCheck reach) {
+    ConversionRoutes(AdminParts parts, AdminScopeCheck reach, Tiers tiers) {
         this.metadata = parts.metadata();
         this.buckets = parts.buckets();
         this.named = new NamedBuckets(parts, reach);
         this.protections = parts.protections();
-        this.policies = new ProtectionOperations(parts, reach);
+        this.policies = new ProtectionOperations(parts, reach, tiers);
         this.switches = parts.switches();
     }
 

@@ -7,7 +7,6 @@ import io.coffer.common.metadata.encryption.KeyRewrap;
 import io.coffer.common.metadata.encryption.KeyUsers;
 import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -39,9 +38,9 @@ final class MasterKeyOperations {
     private final KeyRewraps rewraps;
     private final AdminScopeCheck reach;
 
-    MasterKeyOperations(AdminParts parts, AdminScopeCheck reach) {
-        this.keys = parts.keys();
-        this.rewraps = parts.rewraps();
+    MasterKeyOperations(AdminScopeCheck reach, KeyStore keys, KeyRewraps rewraps) {
+        this.keys = keys;
+        this.rewraps = rewraps;
         this.reach = reach;
     }
 

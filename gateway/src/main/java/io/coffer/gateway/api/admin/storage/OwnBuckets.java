@@ -8,6 +8,7 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.DeliveryParts;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
@@ -25,10 +26,10 @@ final class OwnBuckets {
     private final Protections protections;
     private final BucketAccess access;
 
-    OwnBuckets(AdminParts parts) {
+    OwnBuckets(AdminParts parts, DeliveryParts delivery) {
         this.buckets = parts.buckets();
         this.protections = parts.protections();
-        this.access = new BucketAccess(parts.delivery().access(), parts.resources());
+        this.access = new BucketAccess(delivery.access(), parts.resources());
     }
 
     record OwnBucket(

@@ -21,6 +21,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.tier.ClassCatalog;
+import io.coffer.gateway.store.tier.Tiers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,10 +39,10 @@ final class ProtectionOperations {
     private final ClassCatalog classes;
     private final AdminScopeCheck reach;
 
-    ProtectionOperations(AdminParts parts, AdminScopeCheck reach) {
+    ProtectionOperations(AdminParts parts, AdminScopeCheck reach, Tiers tiers) {
         this.metadata = parts.metadata();
         this.protections = parts.protections();
-        this.classes = parts.tiers().classes();
+        this.classes = tiers.classes();
         this.reach = reach;
     }
 

@@ -8,8 +8,13 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.DeliveryParts;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.feature.rewrap.KeyRewraps;
+import io.coffer.gateway.store.kms.KeyStore;
+import io.coffer.gateway.store.object.ObjectService;
+import io.coffer.gateway.store.tier.Tiers;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,16 +22,23 @@ import java.util.stream.Stream;
 public final class StorageRoutes {
     private StorageRoutes() {}
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
+    public static List<Route> of(
+            AdminParts parts,
+            AdminScopeCheck reach,
+            ObjectService objects,
+            KeyStore keys,
+            KeyRewraps rewraps,
+            DeliveryParts delivery,
+            Tiers tiers) {
         return Stream.of(
                         buckets(new BucketOperations(parts, reach)),
-                        own(new OwnBuckets(parts), new BucketChoices(parts)),
-                        new WebsiteRoutes(parts, reach).all(),
-                        new ConversionRoutes(parts, reach).all(),
+                        own(new OwnBuckets(parts, delivery), new BucketChoices(parts)),
+                        new WebsiteRoutes(parts, reach, objects, delivery).all(),
+                        new ConversionRoutes(parts, reach, tiers).all(),
                         protection(
-                                new ProtectionOperations(parts, reach),
+                                new ProtectionOperations(parts, reach, tiers),
                                 new PlanOperations(parts.protections(), parts.disks())),
-                        keyStore(new MasterKeyOperations(parts, reach)))
+                        keyStore(new MasterKeyOperations(reach, keys, rewraps)))
                 .flatMap(List::stream)
                 .toList();
     }

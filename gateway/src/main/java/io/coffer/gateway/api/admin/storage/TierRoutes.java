@@ -18,6 +18,7 @@ import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.StorageClasses;
+import io.coffer.gateway.feature.replication.Replications;
 import io.coffer.gateway.feature.replication.link.DestinationOwners;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
@@ -97,17 +98,19 @@ public final class TierRoutes {
 
             @Meaning("The restores in progress.") long restores) {}
 
-    private TierRoutes(AdminParts parts, AdminScopeCheck reach) {
+    private TierRoutes(
+            AdminParts parts, AdminScopeCheck reach, Remotes remotes, Replications replications, Tiers tiers) {
         this.metadata = parts.metadata();
-        this.tiers = parts.tiers();
-        this.remotes = parts.remotes();
-        this.owners = parts.replications().site().owners();
+        this.tiers = tiers;
+        this.remotes = remotes;
+        this.owners = replications.site().owners();
         this.protections = parts.protections();
-        this.policies = new ProtectionOperations(parts, reach);
+        this.policies = new ProtectionOperations(parts, reach, tiers);
     }
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
-        TierRoutes routes = new TierRoutes(parts, reach);
+    public static List<Route> of(
+            AdminParts parts, AdminScopeCheck reach, Remotes remotes, Replications replications, Tiers tiers) {
+        TierRoutes routes = new TierRoutes(parts, reach, remotes, replications, tiers);
         return List.of(
                 Route.route("ListTiers", "GET tiers", Access.READ_ONLY, "Lists the defined storage classes.")
                         .lists(ListedTier.class, routes::list),

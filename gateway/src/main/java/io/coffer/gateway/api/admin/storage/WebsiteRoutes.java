@@ -19,15 +19,20 @@ import io.coffer.gateway.feature.website.AnonymousVisitors;
 import io.coffer.gateway.feature.website.SiteCheck;
 import io.coffer.gateway.feature.website.SiteRules;
 import io.coffer.gateway.feature.website.WrongTypes;
+import io.coffer.gateway.store.object.ObjectService;
 import java.util.List;
 
 /** The routes that tell why a website is not seen. They name objects, so the lesser operators may not call them. */
 final class WebsiteRoutes {
     private final AdminParts parts;
+    private final ObjectService objects;
+    private final DeliveryParts delivery;
     private final NamedBuckets buckets;
 
-    WebsiteRoutes(AdminParts parts, AdminScopeCheck reach) {
+    WebsiteRoutes(AdminParts parts, AdminScopeCheck reach, ObjectService objects, DeliveryParts delivery) {
         this.parts = parts;
+        this.objects = objects;
+        this.delivery = delivery;
         this.buckets = new NamedBuckets(parts, reach);
     }
 
@@ -57,7 +62,6 @@ final class WebsiteRoutes {
 
     private SiteCheck.Report check(AdminRequest request) throws AdminException, RequestException {
         Bucket bucket = buckets.allowed(request);
-        DeliveryParts delivery = parts.delivery();
         SiteRules rules = new SiteRules(
                 delivery.documents(),
                 delivery.openness(),
@@ -73,7 +77,7 @@ final class WebsiteRoutes {
             throw AdminException.denied("the account that owns the bucket is disabled");
         }
         WrongTypes.Found found =
-                new WrongTypes(parts.objects()).search(bucket, request.parameter("after"), request.limit(), correct);
+                new WrongTypes(objects).search(bucket, request.parameter("after"), request.limit(), correct);
         return Page.of(found.files(), found.next());
     }
 }

@@ -40,6 +40,7 @@ public final class StatementRoutes {
     private static final UsageSubject NO_TENANT = UsageSubject.CLUSTER.child(UsageName.NONE);
 
     private final AdminParts parts;
+    private final UsageReports usage;
     private final AdminScopeCheck reach;
     private final UsageRequests requests;
     private final StoredPrices prices;
@@ -47,15 +48,16 @@ public final class StatementRoutes {
     /** All pages of an export use the same month and prices. */
     private record Selection(UsageFilter filter, YearMonth month, PriceList prices) {}
 
-    private StatementRoutes(AdminParts parts, AdminScopeCheck reach) {
+    private StatementRoutes(AdminParts parts, AdminScopeCheck reach, UsageReports usage) {
         this.parts = parts;
+        this.usage = usage;
         this.reach = reach;
         this.requests = new UsageRequests(reach, parts.clock());
         this.prices = new StoredPrices(parts.metadata());
     }
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
-        StatementRoutes routes = new StatementRoutes(parts, reach);
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, UsageReports usage) {
+        StatementRoutes routes = new StatementRoutes(parts, reach, usage);
         return List.of(
                 Route.route(
                                 "ListStatements",
@@ -134,16 +136,15 @@ public final class StatementRoutes {
         boolean pastTenants = filter.depth() == 0 && after.startsWith(AMONG_ACCOUNTS);
         if (pastTenants || filter.depth() == UsageSubject.ACCOUNT) {
             UsageSubject within = filter.within().equals(UsageSubject.CLUSTER) ? NO_TENANT : filter.within();
-            var accounts = parts.usage()
-                    .report(
-                            period,
-                            new UsageFilter(within, "", filter.account(), ""),
-                            UsageReports.By.ACCOUNT,
-                            after.replace(AMONG_ACCOUNTS, ""),
-                            limit);
+            var accounts = usage.report(
+                    period,
+                    new UsageFilter(within, "", filter.account(), ""),
+                    UsageReports.By.ACCOUNT,
+                    after.replace(AMONG_ACCOUNTS, ""),
+                    limit);
             return Page.of(accounts.items(), accounts.isLast() ? "" : AMONG_ACCOUNTS + accounts.next());
         }
-        var tenants = parts.usage().report(period, filter, UsageReports.By.TENANT, after, limit);
+        var tenants = usage.report(period, filter, UsageReports.By.TENANT, after, limit);
         return Page.of(
                 tenants.items().stream().filter(row -> !row.tenant().isEmpty()).toList(),
                 tenants.isLast() && filter.depth() == 0 ? AMONG_ACCOUNTS : tenants.next());
@@ -152,7 +153,7 @@ public final class StatementRoutes {
     /** Deleted tenants and accounts keep their statements, so a name is checked only if it has none. */
     private void refuseWrongNames(AdminRequest request, UsageFilter filter)
             throws AdminException, RefusedException, RequestException {
-        new SubjectCheck(parts, reach).requireKnown(request, filter);
+        new SubjectCheck(parts, reach, usage).requireKnown(request, filter);
         if (!filter.account().isEmpty()
                 && !reach.account(request, filter.account()).tenant().isEmpty()) {
             throw billedToTenant();

@@ -10,15 +10,18 @@ import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.usage.UsageReports;
 import java.util.List;
 
 /** Distinguishes a wrong name from a subject without usage. A name outside the caller's reach gets the same answer as an unknown one. */
 final class SubjectCheck {
     private final AdminParts parts;
+    private final UsageReports usage;
     private final AdminScopeCheck reach;
 
-    SubjectCheck(AdminParts parts, AdminScopeCheck reach) {
+    SubjectCheck(AdminParts parts, AdminScopeCheck reach, UsageReports usage) {
         this.parts = parts;
+        this.usage = usage;
         this.reach = reach;
     }
 
@@ -28,7 +31,7 @@ final class SubjectCheck {
         try {
             requireExisting(request, filter);
         } catch (AdminException | RequestException e) {
-            if (!parts.usage().hasRecords(filter)) {
+            if (!usage.hasRecords(filter)) {
                 throw e;
             }
         }

@@ -50,11 +50,11 @@ public final class UsageRoutes {
         this.subjects = subjects;
     }
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, UsageReports usage) {
         UsageRoutes routes = new UsageRoutes(
-                parts.usage(),
+                usage,
                 new UsageRequests(reach, parts.clock()),
-                new SubjectCheck(parts, reach),
+                new SubjectCheck(parts, reach, usage),
                 parts.identities().shares().answers());
         return List.of(
                 Route.route(

@@ -1,0 +1,113 @@
+package io.coffer.gateway;
+
+import io.coffer.gateway.access.auth.Authenticator;
+import io.coffer.gateway.api.admin.cluster.ClusterRoutes;
+import io.coffer.gateway.api.admin.cluster.SplitRoutes;
+import io.coffer.gateway.api.admin.delivery.Callers;
+import io.coffer.gateway.api.admin.delivery.DeliveryRoutes;
+import io.coffer.gateway.api.admin.event.EventRoutes;
+import io.coffer.gateway.api.admin.host.HostRoutes;
+import io.coffer.gateway.api.admin.identity.IdentityRoutes;
+import io.coffer.gateway.api.admin.inspect.InspectionRoutes;
+import io.coffer.gateway.api.admin.inspect.SupportRoutes;
+import io.coffer.gateway.api.admin.inventory.InventoryRoutes;
+import io.coffer.gateway.api.admin.monitoring.MonitoringRoutes;
+import io.coffer.gateway.api.admin.pair.PairRoutes;
+import io.coffer.gateway.api.admin.price.PriceRoutes;
+import io.coffer.gateway.api.admin.profile.ProfileRoutes;
+import io.coffer.gateway.api.admin.quota.QuotaRoutes;
+import io.coffer.gateway.api.admin.quota.RateLimitRoutes;
+import io.coffer.gateway.api.admin.remote.AdoptionRoutes;
+import io.coffer.gateway.api.admin.remote.DestinationRoutes;
+import io.coffer.gateway.api.admin.remote.RemoteRoutes;
+import io.coffer.gateway.api.admin.remote.ReplicationRoutes;
+import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.DeliveryParts;
+import io.coffer.gateway.api.admin.route.OpenApi;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.api.admin.search.SearchRoutes;
+import io.coffer.gateway.api.admin.session.SessionRoutes;
+import io.coffer.gateway.api.admin.storage.AccessLogRoutes;
+import io.coffer.gateway.api.admin.storage.StorageRoutes;
+import io.coffer.gateway.api.admin.storage.TierRoutes;
+import io.coffer.gateway.api.admin.usage.StatementRoutes;
+import io.coffer.gateway.api.admin.usage.UsageRoutes;
+import io.coffer.gateway.feature.delivery.PublicAddresses;
+import java.util.ArrayList;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
+/** Lists the admin routes under {@code /v1}, and gives those of each subject the features that they need. */
+final class AdminRoutes {
+    private AdminRoutes() {}
+
+    static List<Route> of(
+            Gateway.Settings settings,
+            Gateway.Parts parts,
+            StoreLayer store,
+            AccessLayer access,
+            FeatureLayer features,
+            Authenticator authenticator) {
+        AdminParts admin = new AdminParts(
+                store.metadata,
+                store.bucketService,
+                store.protections,
+                store::disksOf,
+                access.identities,
+                access.accounts,
+                access.facts,
+                access.profiles,
+                access.profileChanges,
+                parts.clock(),
+                parts.secrets());
+        DeliveryParts delivery = new DeliveryParts(
+                features.stored,
+                features.deliveryAccess,
+                new PublicAddresses(settings.s3().baseDomains()),
+                store.documents,
+                access.authorizer,
+                parts.outbound(),
+                parts.sealer().sealer());
+        ClusterRoutes.OwnProcess own = new ClusterRoutes.OwnProcess(
+                settings.version(), parts.readiness(), parts.copied(), parts.authority(), authenticator);
+        AdminScopeCheck reach = new AdminScopeCheck(admin);
+        Callers callers = new Callers(admin, reach, store.keys, access.authorizer);
+
+        List<Route> routes = new ArrayList<>();
+        routes.addAll(IdentityRoutes.of(
+                admin, reach, access.federation, access.browsers, access.newBuckets, features.quotas));
+        routes.addAll(SessionRoutes.of(admin, routes, access.federation, access.browsers, access.addresses));
+        routes.addAll(
+                StorageRoutes.of(admin, reach, store.objects, store.keys, features.rewraps, delivery, store.tiers));
+        routes.addAll(ProfileRoutes.of(admin, reach));
+        routes.addAll(RateLimitRoutes.of(admin, reach, features.rateLimits, features.rateShares));
+        routes.addAll(QuotaRoutes.of(admin, reach, features.quotas));
+        routes.addAll(UsageRoutes.of(admin, reach, features.usageReports));
+        routes.addAll(InventoryRoutes.of(admin, reach, features.inventories));
+        routes.addAll(AccessLogRoutes.of(admin, reach, features.accessLogs.configurations()));
+        routes.addAll(SearchRoutes.of(admin, reach, features.searches, callers));
+        routes.addAll(HostRoutes.of(admin, features.domains));
+        routes.addAll(EventRoutes.of(admin, reach, features.events));
+        routes.addAll(RemoteRoutes.of(admin, reach, store.remotes, features.adoptions, store.tiers));
+        routes.addAll(DestinationRoutes.of(reach, store.remotes, features.replications));
+        routes.addAll(ReplicationRoutes.of(admin, reach, features.replications));
+        routes.addAll(AdoptionRoutes.of(admin, reach, store.remotes, features.adoptions));
+        routes.addAll(TierRoutes.of(admin, reach, store.remotes, features.replications, store.tiers));
+        routes.addAll(PairRoutes.of(store.remotes, features.pairs));
+        routes.addAll(InspectionRoutes.of(admin, reach, features.inspection));
+        routes.addAll(SupportRoutes.of(admin, routes, features.inspection, settings.version()));
+        routes.addAll(ClusterRoutes.of(admin, own, features.verifier, features.backups, features.health, store.tiers));
+        routes.addAll(SplitRoutes.of(admin, reach));
+        routes.addAll(MonitoringRoutes.of(
+                admin, features.alarmDelivery, features.health, features.history, features.branding));
+        routes.addAll(PriceRoutes.of(admin));
+        routes.addAll(StatementRoutes.of(admin, reach, features.usageReports));
+        routes.addAll(DeliveryRoutes.of(admin, callers, store.objects, access.addresses, features.domains, delivery));
+        routes.add(Route.route(
+                        "GetOpenApi", "GET openapi.json", Access.UNSIGNED, "Returns the OpenAPI document of this API.")
+                .answers(JsonNode.class, _ -> OpenApi.of(routes, settings.version())));
+        return routes;
+    }
+}
