@@ -21,16 +21,19 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The program {@code coffer}: one command line for every process and tool. Exit codes: 0 done, 1 failed, 2 wrong usage. */
+/**
+ * The program {@code coffer}: one command line for every process and tool. Exit codes: 0 done, 1 failed, 2 wrong usage.
+ * All subcommands inherit its help options.
+ */
 @Command(
         name = "coffer",
         description = "An on-premise object store with the Amazon S3 API.",
         mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
-        synopsisSubcommandLabel = "COMMAND")
+        scope = ScopeType.INHERIT)
 public final class Coffer implements Callable<Integer> {
     /** All but {@code admin}, which chooses its own subcommands. */
     private static final List<Class<?>> SUBCOMMANDS = List.of(
@@ -63,8 +66,10 @@ public final class Coffer implements Callable<Integer> {
 
     /** Runs one command line and returns its exit code; separate from {@link #main} so that tests can call it. */
     static int run(String... args) {
-        return withHelp(commands(args))
-                .setExecutionStrategy(AdminCommand::execute)
+        CommandLine coffer = withHelp(commands(args));
+        // It comes last, because picocli asks for the version whenever a subcommand inherits it, which slows the start.
+        coffer.getCommandSpec().versionProvider(new Version());
+        return coffer.setExecutionStrategy(AdminCommand::execute)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((wrong, _) -> wrongUsage(wrong))
                 .setExecutionExceptionHandler((failure, _, _) -> {
@@ -75,7 +80,13 @@ public final class Coffer implements Callable<Integer> {
     }
 
     static CommandLine commands(String... args) {
-        CommandLine coffer = new CommandLine(new Coffer());
+        CommandLine coffer = withSubcommands(new CommandLine(new Coffer()), args);
+        // Subcommands would inherit it from the annotation, also those that run without a command.
+        coffer.getCommandSpec().usageMessage().synopsisSubcommandLabel("COMMAND");
+        return coffer;
+    }
+
+    private static CommandLine withSubcommands(CommandLine coffer, String... args) {
         if (List.of(args).equals(List.of("--version"))) {
             return coffer;
         }

@@ -17,8 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "hardware",
         description =
-                "Run the agent that reads a host's drives and sensors and switches its locate LEDs. It needs root.",
-        mixinStandardHelpOptions = true)
+                "Run the agent that reads a host's drives and sensors and switches its locate LEDs. It needs root.")
 public final class HardwareAgentCommand implements Callable<Integer> {
     @Option(
             names = "--config",

@@ -122,8 +122,7 @@ public final class RoleCommands {
     @Command(
             name = "node",
             description =
-                    "Run a host's roles of a cluster in one process. It prints a line that begins with 'ready' when all can serve.",
-            mixinStandardHelpOptions = true)
+                    "Run a host's roles of a cluster in one process. It prints a line that begins with 'ready' when all can serve.")
     public static final class Combined extends Role<CombinedConfig, CombinedProcess> {
         public Combined() {
             super(CombinedConfig.class);
@@ -159,8 +158,7 @@ public final class RoleCommands {
     /** {@code coffer metaserver}. */
     @Command(
             name = "metaserver",
-            description = "Run a metaserver of a cluster. It prints a line that begins with 'ready' when it can serve.",
-            mixinStandardHelpOptions = true)
+            description = "Run a metaserver of a cluster. It prints a line that begins with 'ready' when it can serve.")
     public static final class Metaserver extends Role<MetaserverConfig, MetaserverProcess> {
         public Metaserver() {
             super(MetaserverConfig.class);
@@ -178,8 +176,7 @@ public final class RoleCommands {
     /** {@code coffer dataserver}. */
     @Command(
             name = "dataserver",
-            description = "Run a dataserver of a cluster. It prints a line that begins with 'ready' when it can serve.",
-            mixinStandardHelpOptions = true)
+            description = "Run a dataserver of a cluster. It prints a line that begins with 'ready' when it can serve.")
     public static final class Dataserver extends Role<DataserverConfig, DataserverProcess> {
         public Dataserver() {
             super(DataserverConfig.class);
@@ -200,8 +197,7 @@ public final class RoleCommands {
     /** {@code coffer gateway}. */
     @Command(
             name = "gateway",
-            description = "Run a gateway of a cluster. It prints a line that begins with 'ready' when it can serve.",
-            mixinStandardHelpOptions = true)
+            description = "Run a gateway of a cluster. It prints a line that begins with 'ready' when it can serve.")
     public static final class Gateway extends Role<GatewayConfig, GatewayProcess> {
         public Gateway() {
             super(GatewayConfig.class);

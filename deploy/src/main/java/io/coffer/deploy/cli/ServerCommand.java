@@ -31,8 +31,7 @@ import picocli.CommandLine.Parameters;
 /** {@code coffer server}: runs a store of one process until it is told to stop. */
 @Command(
         name = "server",
-        description = "Run a single-node deployment. It prints a line that begins with 'ready' when it can serve.",
-        mixinStandardHelpOptions = true)
+        description = "Run a single-node deployment. It prints a line that begins with 'ready' when it can serve.")
 public final class ServerCommand implements Callable<Integer> {
     private static final int DONE = 0;
     private static final int FAILED = 1;

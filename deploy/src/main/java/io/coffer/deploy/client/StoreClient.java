@@ -19,6 +19,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -28,13 +29,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Signed calls of S3, of MinIO's admin protocol and of the admin API, for work that goes through many items.
- * A refusal of one thing is an {@link Answer}; a failure that would
- * hit all further calls too is an {@link IOException}. Used by one thread.
+ * Signed calls of S3, of MinIO's admin protocol and of the admin API. The calls that return an {@link Answer} suit work that goes through many
+ * items: a refusal of one thing is an answer, and a failure that would hit all further calls too is an {@link IOException}. Used by one thread.
  */
 public final class StoreClient implements AutoCloseable {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    /** It includes the TLS handshake, which takes a new JVM seconds on a busy host. */
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
+
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final int NOT_IMPLEMENTED = 501;
 
@@ -48,6 +49,7 @@ public final class StoreClient implements AutoCloseable {
     private final RequestSigner apiSigner;
     private final SecureRandom random = new SecureRandom();
     private final PooledClient http;
+    private Duration timeout = Duration.ofSeconds(60);
 
     /** Derived at its first use, because that is slow. */
     private @Nullable BodyKey bodyKey;
@@ -102,6 +104,11 @@ public final class StoreClient implements AutoCloseable {
         this.http = new PooledClient(target.trust(), CONNECT_TIMEOUT);
     }
 
+    /** Waits longer for the answers to the following calls. */
+    public void waitUpTo(Duration patience) {
+        timeout = patience;
+    }
+
     /** @param subresource empty for the bucket itself */
     public Answer bucket(String method, String bucket, String subresource, byte[] body) throws IOException {
         return send(
@@ -127,6 +134,14 @@ public final class StoreClient implements AutoCloseable {
             throws IOException {
         byte[] body = document.isEmpty() ? new byte[0] : JSON.writeValueAsBytes(document);
         return send(apiSigner, method, "/v1/" + path, query, Map.of(), body);
+    }
+
+    /** Calls a route of the admin API, and leaves the response and every failure of {@link PooledClient#send} to the caller. */
+    public <T> HttpResponse<T> api(
+            String method, String path, Map<String, ?> query, byte[] body, HttpResponse.BodyHandler<T> handler)
+            throws IOException {
+        return http.send(
+                signed(apiSigner, method, "/v1/" + path, query, new Headers.Builder(), body), handler, timeout);
     }
 
     /** Asks the admin API for the owner of the key. A refusal of the key is an answer here. */
@@ -194,30 +209,40 @@ public final class StoreClient implements AutoCloseable {
             Map<String, String> headers,
             byte[] body)
             throws IOException {
-        QueryParameters query = new QueryParameters(parameters.entrySet().stream()
-                .map(one -> new QueryParameters.Parameter(one.getKey(), one.getValue()))
-                .toList());
         Headers.Builder all = new Headers.Builder();
         all.add("Content-MD5", Base64.getEncoder().encodeToString(ChecksumAlgorithm.MD5.digest(body)));
         headers.forEach(all::add);
+        return answer(exchange(signed(signer, method, path, parameters, all, body)), signer.equals(apiSigner));
+    }
+
+    /** @param parameters a list as a value repeats its parameter */
+    private HttpRequest signed(
+            RequestSigner signer,
+            String method,
+            String path,
+            Map<String, ?> parameters,
+            Headers.Builder headers,
+            byte[] body) {
+        QueryParameters query = new QueryParameters(parameters.entrySet().stream()
+                .flatMap(one -> (one.getValue() instanceof List<?> all ? all : List.of(one.getValue()))
+                        .stream().map(value -> new QueryParameters.Parameter(one.getKey(), String.valueOf(value))))
+                .toList());
         if (!target.sessionToken().isEmpty()) {
-            all.add("x-amz-security-token", target.sessionToken());
+            headers.add("x-amz-security-token", target.sessionToken());
         }
-        return answer(
-                exchange(signer.httpRequest(
-                        target.address(),
-                        method,
-                        path,
-                        query,
-                        all.build(),
-                        body,
-                        target.clock().millis())),
-                signer.equals(apiSigner));
+        return signer.httpRequest(
+                target.address(),
+                method,
+                path,
+                query,
+                headers.build(),
+                body,
+                target.clock().millis());
     }
 
     private HttpResponse<byte[]> exchange(HttpRequest request) throws IOException {
         try {
-            return http.send(request, HttpResponse.BodyHandlers.ofByteArray(), TIMEOUT);
+            return http.send(request, HttpResponse.BodyHandlers.ofByteArray(), timeout);
         } catch (InterruptedIOException e) {
             throw e;
         } catch (IOException e) {

@@ -9,18 +9,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code coffer admin account}. */
-@Command(
-        name = "account",
-        description = "Accounts, which own buckets and keys.",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND")
+@Command(name = "account", description = "Accounts, which own buckets and keys.", synopsisSubcommandLabel = "COMMAND")
 final class AccountCommand extends Noun {
     private static final String OWNERSHIP = "ownership";
     private static final String BLOCK = "public-access-block";
     private static final List<String> BLOCK_FLAGS =
             List.of("blockPublicAcls", "ignorePublicAcls", "blockPublicPolicy", "restrictPublicBuckets");
 
-    @Command(name = "create", description = "Create an account.", mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create an account.")
     int create(
             @Parameters(paramLabel = "NAME") String name,
             @Option(names = "--email", paramLabel = "E", defaultValue = "", description = "A contact address.")
@@ -36,7 +32,7 @@ final class AccountCommand extends Noun {
         return send("POST", given("name", name, "email", email, "tenant", tenant), "accounts");
     }
 
-    @Command(name = "list", description = "List accounts.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List accounts.")
     int list(
             @Option(
                             names = "--tenant",
@@ -51,13 +47,13 @@ final class AccountCommand extends Noun {
                 "accounts");
     }
 
-    @Command(name = "show", description = "Show an account.", mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show an account.")
     int show(@Parameters(paramLabel = "ID", description = "The account's id or name.") String account)
             throws AdminFailure {
         return get("accounts", account);
     }
 
-    @Command(name = "move", description = "Move an account into a tenant.", mixinStandardHelpOptions = true)
+    @Command(name = "move", description = "Move an account into a tenant.")
     int move(
             @Parameters(paramLabel = "ID", description = "The account's id or name.") String account,
             @Parameters(paramLabel = "TENANT", description = "The tenant; empty for none.") String tenant)
@@ -65,10 +61,7 @@ final class AccountCommand extends Noun {
         return send("PUT", Map.of("tenant", tenant), "accounts", account, "tenant");
     }
 
-    @Command(
-            name = "set",
-            description = "Set and print the defaults for an account's new buckets.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "set", description = "Set and print the defaults for an account's new buckets.")
     int set(
             @Parameters(paramLabel = "ID", description = "The account's id or name.") String account,
             @Option(
@@ -91,8 +84,7 @@ final class AccountCommand extends Noun {
     @Command(
             name = "password",
             description =
-                    "Set the password with which an account's root signs in to the console. It is read from the terminal or from standard input.",
-            mixinStandardHelpOptions = true)
+                    "Set the password with which an account's root signs in to the console. It is read from the terminal or from standard input.")
     int password(
             @Parameters(paramLabel = "ID", description = "The account's id or name.") String account,
             @Option(names = "--remove", description = "Remove the password.") boolean remove)
@@ -102,10 +94,7 @@ final class AccountCommand extends Noun {
                 : send("PUT", Map.of("password", new PasswordPrompt().readNew()), "accounts", account, "password");
     }
 
-    @Command(
-            name = "block",
-            description = "Set and print the public-access block of an account.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "block", description = "Set and print the public-access block of an account.")
     int block(
             @Parameters(index = "0", paramLabel = "ID", description = "The account's id or name.") String account,
             @Parameters(
@@ -138,25 +127,19 @@ final class AccountCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "disable",
-            description = "Disable an account, so that all its keys are refused.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "disable", description = "Disable an account, so that all its keys are refused.")
     int disable(@Parameters(paramLabel = "ID", description = "The account's id or name.") String account)
             throws AdminFailure {
         return tell("POST", "accounts", account, "disable");
     }
 
-    @Command(name = "enable", description = "Enable a disabled account.", mixinStandardHelpOptions = true)
+    @Command(name = "enable", description = "Enable a disabled account.")
     int enable(@Parameters(paramLabel = "ID", description = "The account's id or name.") String account)
             throws AdminFailure {
         return tell("POST", "accounts", account, "enable");
     }
 
-    @Command(
-            name = "delete",
-            description = "Delete an account that owns no buckets, and its keys.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Delete an account that owns no buckets, and its keys.")
     int remove(
             @Parameters(paramLabel = "ID", description = "The account's id or name.") String account,
             @Option(names = "--force", description = "Also delete its users, groups, roles and policies.")

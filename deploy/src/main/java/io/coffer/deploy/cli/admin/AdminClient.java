@@ -1,25 +1,18 @@
 package io.coffer.deploy.cli.admin;
 
-import io.coffer.gateway.access.auth.RequestSigner;
-import io.coffer.gateway.access.auth.Secret;
-import io.coffer.gateway.access.request.QueryParameters;
-import io.coffer.gateway.api.admin.AdminService;
-import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.outbound.PooledClient;
+import io.coffer.deploy.client.StoreClient;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
@@ -30,82 +23,63 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 
-/** Signed calls to the admin interface. Used by one command. */
+/** A command's view of the admin API: it calls a {@link StoreClient}, and words every failure as an {@link AdminFailure}. Used by one command. */
 public final class AdminClient implements AutoCloseable {
-    /** It includes the TLS handshake, which takes a new JVM seconds on a busy host. */
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
     /** Any will do; the interface takes every region. */
-    private static final String REGION = "us-east-1";
+    static final String REGION = "us-east-1";
 
+    private static final byte[] NO_BODY = {};
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private final URI server;
-    private final RequestSigner signer;
-    private final String sessionToken;
-    private final InstantSource clock;
-    private final PooledClient http;
-    private Duration timeout = TIMEOUT;
+    private final StoreClient store;
 
     public AdminClient(URI server, String accessKey, String secretKey, Trust trust, InstantSource clock) {
-        this(server, new AdminCredentials(accessKey, secretKey, ""), trust, clock);
+        this(new StoreClient.Target(server, REGION, accessKey, secretKey, "", trust, clock));
     }
 
-    AdminClient(URI server, AdminCredentials key, Trust trust, InstantSource clock) {
-        this.server = server;
-        this.signer =
-                new RequestSigner(key.accessKey(), Secret.of(key.secretKey()), REGION, AdminService.SIGNING_SERVICE);
-        this.sessionToken = key.sessionToken();
-        this.clock = clock;
-        this.http = new PooledClient(trust, CONNECT_TIMEOUT);
+    AdminClient(StoreClient.Target target) {
+        this.server = target.address();
+        this.store = new StoreClient(target);
     }
 
     public JsonNode get(String... path) throws AdminFailure {
-        return require(call("GET", path(path), QueryParameters.EMPTY, ""));
+        return getWith(Map.of(), path);
     }
 
     /** Waits longer for the answers to the following calls. */
     void waitUpTo(Duration patience) {
-        timeout = patience;
+        store.waitUpTo(patience);
     }
 
     /** A GET with parameters. */
     JsonNode getWith(Map<String, ?> parameters, String... path) throws AdminFailure {
-        return require(call("GET", path(path), query(parameters), ""));
+        return require(call("GET", path, parameters, NO_BODY));
     }
 
     public JsonNode post(Map<String, ?> document, String... path) throws AdminFailure {
-        return require(call("POST", path(path), QueryParameters.EMPTY, JSON.writeValueAsString(document)));
+        return require(send("POST", document, path));
     }
 
     /** A call that answers nothing. */
     public void tell(String method, String... path) throws AdminFailure {
-        call(method, path(path), QueryParameters.EMPTY, "");
+        ask(method, Map.of(), path);
     }
 
     /** A call that may answer something; null when it doesn't. */
     @Nullable
     JsonNode ask(String method, Map<String, String> parameters, String... path) throws AdminFailure {
-        return call(method, path(path), query(parameters), "");
-    }
-
-    private static QueryParameters query(Map<String, ?> parameters) {
-        return new QueryParameters(parameters.entrySet().stream()
-                .flatMap(one -> (one.getValue() instanceof List<?> all ? all : List.of(one.getValue()))
-                        .stream().map(value -> new QueryParameters.Parameter(one.getKey(), String.valueOf(value))))
-                .toList());
+        return call(method, path, parameters, NO_BODY);
     }
 
     /** Sets what is at the path. */
     void put(Map<String, ?> document, String... path) throws AdminFailure {
-        call("PUT", path(path), QueryParameters.EMPTY, JSON.writeValueAsString(document));
+        send("PUT", document, path);
     }
 
     /** A call with a body that may answer something; null when it doesn't. */
     public @Nullable JsonNode send(String method, Map<String, ?> document, String... path) throws AdminFailure {
-        return call(method, path(path), QueryParameters.EMPTY, JSON.writeValueAsString(document));
+        return call(method, path, Map.of(), JSON.writeValueAsString(document).getBytes(StandardCharsets.UTF_8));
     }
 
     /** All items of a list. */
@@ -120,7 +94,7 @@ public final class AdminClient implements AutoCloseable {
         Map<String, Object> asked = new LinkedHashMap<>(parameters);
         String after;
         do {
-            JsonNode page = require(call("GET", path(path), query(asked), ""));
+            JsonNode page = getWith(asked, path);
             items.accept(page.path("items"));
             after = page.path("next").asString("");
             asked.put("after", after);
@@ -128,7 +102,7 @@ public final class AdminClient implements AutoCloseable {
     }
 
     private static String path(String... segments) throws AdminFailure {
-        StringJoiner path = new StringJoiner("/", "/v1/", "");
+        StringJoiner path = new StringJoiner("/");
         for (String segment : segments) {
             // The path of a disk, for instance.
             if (segment.contains("/")) {
@@ -147,17 +121,16 @@ public final class AdminClient implements AutoCloseable {
         return answer;
     }
 
-    private @Nullable JsonNode call(String method, String path, QueryParameters query, String body)
+    private @Nullable JsonNode call(String method, String[] path, Map<String, ?> query, byte[] body)
             throws AdminFailure {
-        HttpResponse<byte[]> response =
-                send(signed(method, path, query, body), HttpResponse.BodyHandlers.ofByteArray());
+        HttpResponse<byte[]> response = exchange(method, path, query, body, HttpResponse.BodyHandlers.ofByteArray());
         return answer(response.statusCode(), response.body());
     }
 
     /** The answer of a route that exports a table. */
     String csv(Map<String, ?> parameters, String... path) throws AdminFailure {
         HttpResponse<byte[]> response =
-                send(signed("GET", path(path), query(parameters), ""), HttpResponse.BodyHandlers.ofByteArray());
+                exchange("GET", path, parameters, NO_BODY, HttpResponse.BodyHandlers.ofByteArray());
         if (!response.headers().firstValue("Content-Type").orElse("").startsWith("text/csv")) {
             answer(response.statusCode(), response.body());
             throw strange("an answer that isn't CSV");
@@ -168,7 +141,7 @@ public final class AdminClient implements AutoCloseable {
     /** Streams the answer of a route that sends bytes into a file. */
     void download(Map<String, ?> parameters, SavedFile target, String... path) throws AdminFailure {
         HttpResponse<InputStream> response =
-                send(signed("GET", path(path), query(parameters), ""), HttpResponse.BodyHandlers.ofInputStream());
+                exchange("GET", path, parameters, NO_BODY, HttpResponse.BodyHandlers.ofInputStream());
         try (InputStream body = response.body()) {
             if (response.statusCode() == 200) {
                 target.save(body);
@@ -179,12 +152,6 @@ public final class AdminClient implements AutoCloseable {
         } catch (IOException e) {
             throw new AdminFailure(target.file() + " was not saved: " + e.getMessage());
         }
-    }
-
-    private HttpRequest signed(String method, String path, QueryParameters query, String body) {
-        Headers headers = sessionToken.isEmpty() ? Headers.EMPTY : Headers.of("x-amz-security-token", sessionToken);
-        return signer.httpRequest(
-                server, method, path, query, headers, body.getBytes(StandardCharsets.UTF_8), clock.millis());
     }
 
     private @Nullable JsonNode answer(int status, byte[] body) throws AdminFailure {
@@ -199,9 +166,11 @@ public final class AdminClient implements AutoCloseable {
         return answer;
     }
 
-    private <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> body) throws AdminFailure {
+    private <T> HttpResponse<T> exchange(
+            String method, String[] path, Map<String, ?> query, byte[] body, HttpResponse.BodyHandler<T> handler)
+            throws AdminFailure {
         try {
-            return http.send(request, body, timeout);
+            return store.api(method, path(path), query, body, handler);
         } catch (ConnectException e) {
             throw unreachable("nothing answers there");
         } catch (HttpTimeoutException e) {
@@ -240,6 +209,6 @@ public final class AdminClient implements AutoCloseable {
 
     @Override
     public void close() {
-        http.close();
+        store.close();
     }
 }

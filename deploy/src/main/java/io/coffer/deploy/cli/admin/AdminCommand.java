@@ -37,7 +37,6 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "admin",
         description = "Manage identities, inspect a running store and operate it.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 public final class AdminCommand implements Callable<Integer> {
     private static final List<Class<?>> SUBCOMMANDS = List.of(
@@ -191,7 +190,7 @@ public final class AdminCommand implements Callable<Integer> {
         throw new ParameterException(spec.commandLine(), "Missing required command");
     }
 
-    @Command(name = "status", description = "Show the state of the cluster.", mixinStandardHelpOptions = true)
+    @Command(name = "status", description = "Show the state of the cluster.")
     int status() throws AdminFailure {
         try (AdminClient client = client()) {
             JsonNode status = client.get("status");
@@ -216,8 +215,7 @@ public final class AdminCommand implements Callable<Integer> {
 
     @Command(
             name = "health",
-            description = "Show the alarms, the failures that the cluster tolerates now, and when it will be full.",
-            mixinStandardHelpOptions = true)
+            description = "Show the alarms, the failures that the cluster tolerates now, and when it will be full.")
     int health() throws AdminFailure {
         try (AdminClient client = client()) {
             JsonNode health = client.get("health");
@@ -246,10 +244,7 @@ public final class AdminCommand implements Callable<Integer> {
         }
     }
 
-    @Command(
-            name = "history",
-            description = "Show requests, errors, bytes, latency and capacity over time.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "history", description = "Show requests, errors, bytes, latency and capacity over time.")
     int history(
             @Option(
                             names = "--last",
@@ -284,7 +279,7 @@ public final class AdminCommand implements Callable<Integer> {
         return 0;
     }
 
-    @Command(name = "whoami", description = "Show the caller's identity and role.", mixinStandardHelpOptions = true)
+    @Command(name = "whoami", description = "Show the caller's identity and role.")
     int whoami() throws AdminFailure {
         try (AdminClient client = client()) {
             print(client.get("whoami"));
@@ -294,8 +289,7 @@ public final class AdminCommand implements Callable<Integer> {
 
     /** A client for one command; the caller closes it. */
     AdminClient client() throws AdminFailure {
-        URI address = address();
-        return new AdminClient(address, requireKey(address), trust(), InstantSource.system());
+        return new AdminClient(target(AdminClient.REGION));
     }
 
     /** The admin address with the caller's key. */

@@ -15,7 +15,6 @@ import tools.jackson.databind.node.ArrayNode;
 @Command(
         name = "adopt",
         description = "Move buckets in from any S3 store while clients already use them here.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class AdoptCommand extends Noun {
     private static final List<String> COLUMNS =
@@ -23,10 +22,7 @@ final class AdoptCommand extends Noun {
     private static final List<String> STUCK = List.of("failing", "interrupted");
     private static final Duration POLL = Duration.ofMillis(500);
 
-    @Command(
-            name = "start",
-            description = "Begin to move a bucket of a remote into an empty bucket.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "start", description = "Begin to move a bucket of a remote into an empty bucket.")
     int start(
             @Parameters(index = "0", paramLabel = "REMOTE/BUCKET") String source,
             @Parameters(
@@ -56,10 +52,7 @@ final class AdoptCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "status",
-            description = "Show the progress of adoptions, and the versions that fail.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "status", description = "Show the progress of adoptions, and the versions that fail.")
     int status(@Parameters(paramLabel = "BUCKET", arity = "0..1", defaultValue = "") String bucket)
             throws AdminFailure {
         try (AdminClient client = admin.client()) {
@@ -80,8 +73,7 @@ final class AdoptCommand extends Noun {
 
     @Command(
             name = "prove",
-            description = "Wait for a new pass over both buckets, and fail unless every object has arrived.",
-            mixinStandardHelpOptions = true)
+            description = "Wait for a new pass over both buckets, and fail unless every object has arrived.")
     int prove(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure, InterruptedException {
         JsonNode status;
         try (AdminClient client = admin.client()) {
@@ -117,8 +109,7 @@ final class AdoptCommand extends Noun {
 
     @Command(
             name = "finish",
-            description = "Prove every object, and then end the adoption. No client may use the old store any more.",
-            mixinStandardHelpOptions = true)
+            description = "Prove every object, and then end the adoption. No client may use the old store any more.")
     int finish(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure, InterruptedException {
         if (prove(bucket) != 0) {
             return 1;
@@ -129,8 +120,7 @@ final class AdoptCommand extends Noun {
 
     @Command(
             name = "abort",
-            description = "Give an adoption up. The bucket keeps only the versions that were copied or written.",
-            mixinStandardHelpOptions = true)
+            description = "Give an adoption up. The bucket keeps only the versions that were copied or written.")
     int abort(
             @Parameters(paramLabel = "BUCKET") String bucket,
             @Option(

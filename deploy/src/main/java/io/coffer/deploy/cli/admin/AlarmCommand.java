@@ -9,15 +9,13 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "alarm",
         description = "Messages about alarms, by e-mail and webhook. 'health' lists the alarms.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class AlarmCommand extends Noun {
     private static final List<String> COLUMNS = List.of("node", "destination", "address", "lastSent", "failure");
 
     @Command(
             name = "destinations",
-            description = "List the destinations of all gateways, with the outcome of their last messages.",
-            mixinStandardHelpOptions = true)
+            description = "List the destinations of all gateways, with the outcome of their last messages.")
     int destinations() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             JsonNode list = client.get("alarm-destinations");
@@ -26,10 +24,7 @@ final class AlarmCommand extends Noun {
         }
     }
 
-    @Command(
-            name = "test",
-            description = "Send a test message to the destinations of the gateway that is called.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "test", description = "Send a test message to the destinations of the gateway that is called.")
     int test() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             JsonNode items = client.post(Map.of(), "alarm-destinations", "test").path("items");

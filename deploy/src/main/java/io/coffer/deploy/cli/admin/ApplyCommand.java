@@ -19,8 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
         name = "apply",
         description =
-                "Create and update the tenants, accounts, buckets, users, keys, policies and limits that a file declares. Shows the difference first, and deletes nothing.",
-        mixinStandardHelpOptions = true)
+                "Create and update the tenants, accounts, buckets, users, keys, policies and limits that a file declares. Shows the difference first, and deletes nothing.")
 final class ApplyCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before any command runs

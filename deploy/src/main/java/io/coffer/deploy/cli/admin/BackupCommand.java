@@ -35,7 +35,6 @@ import tools.jackson.databind.node.ArrayNode;
 @Command(
         name = "backup",
         description = "Backups of the metadata, which 'coffer restore' restores.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class BackupCommand extends Noun {
     private static final String PLACE =
@@ -71,10 +70,7 @@ final class BackupCommand extends Noun {
         }
     }
 
-    @Command(
-            name = "create",
-            description = "Create a backup of the running store, and wait for it.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create a backup of the running store, and wait for it.")
     int create(
             @Parameters(paramLabel = "PLACE", description = PLACE) String location,
             @Mixin BackupOptions options,
@@ -96,8 +92,7 @@ final class BackupCommand extends Noun {
     @Command(
             name = "schedule",
             description =
-                    "Create a backup now, then create backups periodically and delete old ones. Requires --every, and --last or --days. Without a target, show the schedule.",
-            mixinStandardHelpOptions = true)
+                    "Create a backup now, then create backups periodically and delete old ones. Requires --every, and --last or --days. Without a target, show the schedule.")
     int schedule(
             @Parameters(paramLabel = "PLACE", arity = "0..1", defaultValue = "", description = PLACE) String location,
             @Option(
@@ -143,8 +138,7 @@ final class BackupCommand extends Noun {
 
     @Command(
             name = "now",
-            description = "Create a backup with the target and the passphrase of the schedule, and wait for it.",
-            mixinStandardHelpOptions = true)
+            description = "Create a backup with the target and the passphrase of the schedule, and wait for it.")
     int now() throws AdminFailure, InterruptedException {
         try (AdminClient client = admin.client()) {
             admin.print(await(client, client.post(Map.of(), "backup", "schedule", "run")));
@@ -160,10 +154,7 @@ final class BackupCommand extends Noun {
         }
     }
 
-    @Command(
-            name = "status",
-            description = "Show the target, writer and progress of the latest backup.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "status", description = "Show the target, writer and progress of the latest backup.")
     int status() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             admin.print(client.get("backup"));
@@ -234,10 +225,7 @@ final class BackupCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "list",
-            description = "List the backups in a target, newest first. Needs no server.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List the backups in a target, newest first. Needs no server.")
     int list(@Parameters(paramLabel = "PLACE", description = PLACE) String location, @Mixin BackupOptions options)
             throws IOException {
         BackupPlace place = options.at(location);
@@ -264,8 +252,7 @@ final class BackupCommand extends Noun {
     @Command(
             name = "verify",
             description =
-                    "Verify that a backup can be restored: unpack it, check every table, and open it. Needs no server.",
-            mixinStandardHelpOptions = true)
+                    "Verify that a backup can be restored: unpack it, check every table, and open it. Needs no server.")
     int verify(
             @Parameters(paramLabel = "PLACE", description = PLACE) String location,
             @Parameters(
@@ -323,10 +310,7 @@ final class BackupCommand extends Noun {
         });
     }
 
-    @Command(
-            name = "delete",
-            description = "Delete a backup and the files that only it uses. Needs no server.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Delete a backup and the files that only it uses. Needs no server.")
     int delete(
             @Parameters(paramLabel = "PLACE", description = PLACE) String location,
             @Parameters(paramLabel = "ID", description = "The backup, as 'list' shows it.") String id,
@@ -338,8 +322,7 @@ final class BackupCommand extends Noun {
 
     @Command(
             name = "expire",
-            description = "Delete all backups except those that --last and --days keep. Needs no server.",
-            mixinStandardHelpOptions = true)
+            description = "Delete all backups except those that --last and --days keep. Needs no server.")
     int expire(
             @Parameters(paramLabel = "PLACE", description = PLACE) String location,
             @Mixin Keep keep,

@@ -16,10 +16,9 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "branding",
         description = "The product name, logo and accent colour of the console.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class BrandingCommand extends Noun {
-    @Command(name = "show", description = "Show the branding.", mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show the branding.")
     int show() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             ObjectNode branding = (ObjectNode) client.get("branding");
@@ -31,10 +30,7 @@ final class BrandingCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "set",
-            description = "Change the given parts of the branding. An empty value restores the default.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "set", description = "Change the given parts of the branding. An empty value restores the default.")
     int set(
             @Option(names = "--name", paramLabel = "NAME", description = "The product name.") @Nullable String name,
             @Option(names = "--accent", paramLabel = "COLOUR", description = "A colour such as '#0b7285'.") @Nullable
@@ -61,10 +57,7 @@ final class BrandingCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "reset",
-            description = "Restore the default name, logo and colour.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "reset", description = "Restore the default name, logo and colour.")
     int reset() throws AdminFailure {
         return send("PUT", Map.of(), "branding");
     }

@@ -8,13 +8,9 @@ import picocli.CommandLine.Parameters;
 /** {@code coffer admin certificate}. */
 @Command(
         name = "certificate",
-        description = "Certificates of endpoints, domains and nodes, with their expiry and renewal.",
-        mixinStandardHelpOptions = true)
+        description = "Certificates of endpoints, domains and nodes, with their expiry and renewal.")
 final class CertificateCommand extends Noun {
-    @Command(
-            name = "list",
-            description = "List the certificates, except those of dataservers, which renew themselves.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List the certificates, except those of dataservers, which renew themselves.")
     int list() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             admin.print(
@@ -24,10 +20,7 @@ final class CertificateCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "renew",
-            description = "Order a certificate by ACME now, or retry a failed order without waiting.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "renew", description = "Order a certificate by ACME now, or retry a failed order without waiting.")
     int renew(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
         return send("POST", Map.of("name", name), "certificates", "renew");
     }

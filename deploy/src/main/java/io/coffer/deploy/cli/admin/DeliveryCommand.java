@@ -13,19 +13,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "delivery",
         description = "Public delivery of a bucket's objects: delivery host, links, signing keys and cache.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class DeliveryCommand extends Noun {
-    @Command(
-            name = "show",
-            description = "Show a bucket's delivery policy and address.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show a bucket's delivery policy and address.")
     int show(@Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket)
             throws AdminFailure {
         return get("buckets", bucket, "delivery");
     }
 
-    @Command(name = "policy", description = "Open or close a bucket's delivery host.", mixinStandardHelpOptions = true)
+    @Command(name = "policy", description = "Open or close a bucket's delivery host.")
     int policy(
             @Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket,
             @Parameters(index = "1", paramLabel = "POLICY", description = "public, signed or off.") String policy)
@@ -33,7 +29,7 @@ final class DeliveryCommand extends Noun {
         return send("PUT", Map.of(), "buckets", bucket, "policy", policy);
     }
 
-    @Command(name = "address", description = "Print the delivery URL of an object.", mixinStandardHelpOptions = true)
+    @Command(name = "address", description = "Print the delivery URL of an object.")
     int address(
             @Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket,
             @Parameters(index = "1", paramLabel = "KEY", description = "The object.") String key)
@@ -45,10 +41,7 @@ final class DeliveryCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "link",
-            description = "Create a link to an object or a folder. It is shown only once.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "link", description = "Create a link to an object or a folder. It is shown only once.")
     int link(
             @Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket,
             @Parameters(
@@ -86,7 +79,7 @@ final class DeliveryCommand extends Noun {
         return send("POST", link, "buckets", bucket, "delivery", "links");
     }
 
-    @Command(name = "links", description = "List the links that have not expired.", mixinStandardHelpOptions = true)
+    @Command(name = "links", description = "List the links that have not expired.")
     int links(@Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket)
             throws AdminFailure {
         return listPages(
@@ -98,7 +91,7 @@ final class DeliveryCommand extends Noun {
                 "links");
     }
 
-    @Command(name = "revoke", description = "Revoke a link.", mixinStandardHelpOptions = true)
+    @Command(name = "revoke", description = "Revoke a link.")
     int revoke(
             @Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket,
             @Parameters(index = "1", paramLabel = "ID", description = "The link's id.") String id)
@@ -108,26 +101,19 @@ final class DeliveryCommand extends Noun {
 
     @Command(
             name = "create-key",
-            description = "Create a key with which an application signs links. It is shown only once.",
-            mixinStandardHelpOptions = true)
+            description = "Create a key with which an application signs links. It is shown only once.")
     int createKey(@Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket)
             throws AdminFailure {
         return send("POST", Map.of(), "buckets", bucket, "delivery", "keys");
     }
 
-    @Command(
-            name = "keys",
-            description = "List the signing keys, without their secrets.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "keys", description = "List the signing keys, without their secrets.")
     int keys(@Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket)
             throws AdminFailure {
         return listPages(Map.of(), List.of("id", "created", "createdBy"), "buckets", bucket, "delivery", "keys");
     }
 
-    @Command(
-            name = "delete-key",
-            description = "Delete a signing key, which revokes all links that it signed.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "delete-key", description = "Delete a signing key, which revokes all links that it signed.")
     int deleteKey(
             @Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket,
             @Parameters(index = "1", paramLabel = "ID", description = "The key's id.") String id)
@@ -135,10 +121,7 @@ final class DeliveryCommand extends Noun {
         return tell("DELETE", "buckets", bucket, "delivery", "keys", id);
     }
 
-    @Command(
-            name = "purge",
-            description = "Make every gateway drop a bucket's objects from its cache.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "purge", description = "Make every gateway drop a bucket's objects from its cache.")
     int purge(
             @Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket,
             @Parameters(
@@ -152,10 +135,7 @@ final class DeliveryCommand extends Noun {
         return send("POST", given("prefix", prefix), "buckets", bucket, "delivery", "purge");
     }
 
-    @Command(
-            name = "archive",
-            description = "Download a folder as a ZIP archive, even if S3 reads are restricted.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "archive", description = "Download a folder as a ZIP archive, even if S3 reads are restricted.")
     int archive(
             @Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket,
             @Parameters(index = "1", paramLabel = "FILE", description = "A new file, or a directory to save it in.")
@@ -184,10 +164,7 @@ final class DeliveryCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "download",
-            description = "Download an object, even if S3 reads are restricted.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "download", description = "Download an object, even if S3 reads are restricted.")
     int download(
             @Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket,
             @Parameters(index = "1", paramLabel = "KEY", description = "The object.") String key,

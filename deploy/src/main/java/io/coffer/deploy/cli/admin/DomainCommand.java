@@ -10,13 +10,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "domain",
         description = "Custom domains of buckets, such as www.example.com.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class DomainCommand extends Noun {
     private static final String CHAIN = "The chain in PEM, the domain's certificate first.";
     private static final String KEY = "Its private key in PEM, unless the chain's file has it.";
 
-    @Command(name = "add", description = "Serve a bucket at a host name.", mixinStandardHelpOptions = true)
+    @Command(name = "add", description = "Serve a bucket at a host name.")
     int add(
             @Parameters(paramLabel = "DOMAIN") String name,
             @Parameters(paramLabel = "BUCKET") String bucket,
@@ -46,20 +45,17 @@ final class DomainCommand extends Noun {
                 "domains");
     }
 
-    @Command(name = "list", description = "List domains.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List domains.")
     int list() throws AdminFailure {
         return listPages(Map.of(), List.of("name", "kind", "bucket", "state", "certificateExpires"), "domains");
     }
 
-    @Command(name = "show", description = "Show a domain.", mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show a domain.")
     int show(@Parameters(paramLabel = "DOMAIN") String name) throws AdminFailure {
         return get("domains", name);
     }
 
-    @Command(
-            name = "set-certificate",
-            description = "Set or renew a domain's certificate.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "set-certificate", description = "Set or renew a domain's certificate.")
     int setCertificate(
             @Parameters(paramLabel = "DOMAIN") String name,
             @Option(names = "--certificate", paramLabel = "FILE", required = true, description = CHAIN)
@@ -74,19 +70,12 @@ final class DomainCommand extends Noun {
                 "certificate");
     }
 
-    @Command(
-            name = "remove-certificate",
-            description = "Delete a domain's certificate.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "remove-certificate", description = "Delete a domain's certificate.")
     int removeCertificate(@Parameters(paramLabel = "DOMAIN") String name) throws AdminFailure {
         return tell("DELETE", "domains", name, "certificate");
     }
 
-    @Command(
-            name = "remove",
-            aliases = "delete",
-            description = "Remove a domain from its bucket.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "remove", aliases = "delete", description = "Remove a domain from its bucket.")
     int remove(@Parameters(paramLabel = "DOMAIN") String name) throws AdminFailure {
         return tell("DELETE", "domains", name);
     }

@@ -16,7 +16,6 @@ import tools.jackson.databind.json.JsonMapper;
         name = "event",
         description =
                 "The targets of bucket notifications, and the events that wait for them. A tenant adds --account - to the commands for targets.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class EventCommand extends Noun {
     private static final List<String> BACKLOG =
@@ -90,10 +89,7 @@ final class EventCommand extends Noun {
         private boolean setAside;
     }
 
-    @Command(
-            name = "set-target",
-            description = "Add a target, or replace its whole definition.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "set-target", description = "Add a target, or replace its whole definition.")
     int setTarget(
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(
@@ -131,10 +127,7 @@ final class EventCommand extends Noun {
         return send("PUT", document, owner.path(name));
     }
 
-    @Command(
-            name = "targets",
-            description = "List the targets of the cluster, or those that an account may use.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "targets", description = "List the targets of the cluster, or those that an account may use.")
     int targets(@Mixin Owner owner) throws AdminFailure {
         return listPages(
                 Map.of(),
@@ -150,10 +143,7 @@ final class EventCommand extends Noun {
                 owner.path());
     }
 
-    @Command(
-            name = "test-target",
-            description = "Send a test event, and fail unless the target acknowledges it.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "test-target", description = "Send a test event, and fail unless the target acknowledges it.")
     int testTarget(@Parameters(paramLabel = "NAME") String name, @Mixin Owner owner) throws AdminFailure {
         tell("POST", owner.path(name, "test"));
         if (!admin.printsJson()) {
@@ -179,8 +169,7 @@ final class EventCommand extends Noun {
 
     @Command(
             name = "set-aside",
-            description = "List the events that were set aside for a target. --json adds their messages.",
-            mixinStandardHelpOptions = true)
+            description = "List the events that were set aside for a target. --json adds their messages.")
     int setAside(@Parameters(paramLabel = "NAME") String name, @Mixin Owner owner) throws AdminFailure {
         return listPages(Map.of(), List.of("bucket", "key", "event", "time", "failure"), owner.path(name, "set-aside"));
     }
@@ -188,8 +177,7 @@ final class EventCommand extends Noun {
     @Command(
             name = "resend",
             description =
-                    "Send the events that were set aside for a target again, and fail if it refuses any. Those stay.",
-            mixinStandardHelpOptions = true)
+                    "Send the events that were set aside for a target again, and fail if it refuses any. Those stay.")
     int resend(@Parameters(paramLabel = "NAME") String name, @Mixin Owner owner) throws AdminFailure {
         long delivered = 0;
         long refused = 0;
@@ -214,26 +202,19 @@ final class EventCommand extends Noun {
         return refused == 0 ? 0 : 1;
     }
 
-    @Command(
-            name = "discard",
-            description = "Delete the events that were set aside for a target.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "discard", description = "Delete the events that were set aside for a target.")
     int discard(@Parameters(paramLabel = "NAME") String name, @Mixin Owner owner) throws AdminFailure {
         return send("DELETE", Map.of(), owner.path(name, "set-aside"));
     }
 
-    @Command(
-            name = "remove-target",
-            description = "Remove a target. The events of buckets that name it keep waiting.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "remove-target", description = "Remove a target. The events of buckets that name it keep waiting.")
     int removeTarget(@Parameters(paramLabel = "NAME") String name, @Mixin Owner owner) throws AdminFailure {
         return tell("DELETE", owner.path(name));
     }
 
     @Command(
             name = "backlog",
-            description = "Show the waiting events of all buckets, or the state of each target of one.",
-            mixinStandardHelpOptions = true)
+            description = "Show the waiting events of all buckets, or the state of each target of one.")
     int backlog(@Parameters(paramLabel = "BUCKET", arity = "0..1", defaultValue = "") String bucket)
             throws AdminFailure {
         if (!bucket.isEmpty()) {
@@ -245,10 +226,7 @@ final class EventCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "limit",
-            description = "Set the size that the change logs of each metadata group may have.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "limit", description = "Set the size that the change logs of each metadata group may have.")
     int limit(@Parameters(paramLabel = "SIZE", description = "Such as 4GiB.") String size) throws AdminFailure {
         try {
             return send("PUT", Map.of("maxBytes", DataSize.parse(size).bytes()), "events");

@@ -9,10 +9,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** {@code coffer admin explain}. */
-@Command(
-        name = "explain",
-        description = "Show whether a request would be allowed, and the deciding policy.",
-        mixinStandardHelpOptions = true)
+@Command(name = "explain", description = "Show whether a request would be allowed, and the deciding policy.")
 final class ExplainCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before any command runs

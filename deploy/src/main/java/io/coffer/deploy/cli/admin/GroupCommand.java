@@ -11,10 +11,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "group",
         description = "Groups, whose policies apply to their members.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class GroupCommand extends Noun {
-    @Command(name = "create", description = "Create a group.", mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create a group.")
     int create(
             @Parameters(paramLabel = "NAME") String name,
             @Mixin AccountOption account,
@@ -24,23 +23,23 @@ final class GroupCommand extends Noun {
         return send("POST", given("name", name, "description", description), account.path("groups"));
     }
 
-    @Command(name = "list", description = "List groups.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List groups.")
     int list(@Mixin AccountOption account, @Mixin PrefixOption prefix) throws AdminFailure {
         return listPages(
                 prefix.and(Map.of()), List.of("name", "enabled", "description", "created"), account.path("groups"));
     }
 
-    @Command(name = "show", description = "Show a group and its policies.", mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show a group and its policies.")
     int show(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
         return get(account.path("groups", name));
     }
 
-    @Command(name = "members", description = "List the members of a group.", mixinStandardHelpOptions = true)
+    @Command(name = "members", description = "List the members of a group.")
     int members(@Parameters(paramLabel = "GROUP") String group, @Mixin AccountOption account) throws AdminFailure {
         return listPages(Map.of(), List.of("name", "enabled", "created"), account.path("groups", group, "members"));
     }
 
-    @Command(name = "add", description = "Add a user to a group.", mixinStandardHelpOptions = true)
+    @Command(name = "add", description = "Add a user to a group.")
     int add(
             @Parameters(paramLabel = "GROUP") String group,
             @Parameters(paramLabel = "USER") String user,
@@ -49,7 +48,7 @@ final class GroupCommand extends Noun {
         return tell("PUT", account.path("groups", group, "members", user));
     }
 
-    @Command(name = "remove", description = "Remove a user from a group.", mixinStandardHelpOptions = true)
+    @Command(name = "remove", description = "Remove a user from a group.")
     int remove(
             @Parameters(paramLabel = "GROUP") String group,
             @Parameters(paramLabel = "USER") String user,
@@ -58,7 +57,7 @@ final class GroupCommand extends Noun {
         return tell("DELETE", account.path("groups", group, "members", user));
     }
 
-    @Command(name = "delete", description = "Delete a group that has no members.", mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Delete a group that has no members.")
     int delete(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
         return tell("DELETE", account.path("groups", name));
     }

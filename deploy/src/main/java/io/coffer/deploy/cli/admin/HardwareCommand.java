@@ -10,10 +10,9 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "hardware",
         description = "The drives, power supplies, fans and temperatures of the dataservers' hosts.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class HardwareCommand extends Noun {
-    @Command(name = "drives", description = "List all drives with their SMART health.", mixinStandardHelpOptions = true)
+    @Command(name = "drives", description = "List all drives with their SMART health.")
     int drives() throws AdminFailure {
         return show(
                 "drives",
@@ -21,10 +20,7 @@ final class HardwareCommand extends Noun {
                 HardwareCommand::explainNoDrives);
     }
 
-    @Command(
-            name = "sensors",
-            description = "List power supplies, fans and temperatures.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "sensors", description = "List power supplies, fans and temperatures.")
     int sensors() throws AdminFailure {
         return show(
                 "sensors",

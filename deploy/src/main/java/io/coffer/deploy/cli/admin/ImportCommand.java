@@ -24,7 +24,6 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "import",
         description = "Import users, keys and settings from another store.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class ImportCommand extends Noun {
     private static final String KEY_DESCRIPTION = "Made by coffer admin import for one run";
@@ -32,8 +31,7 @@ final class ImportCommand extends Noun {
     @Command(
             name = "minio",
             description =
-                    "Import the files of 'mc admin cluster iam export' and 'mc admin cluster bucket export'. It can be repeated. The exit code is 1 if anything was skipped.",
-            mixinStandardHelpOptions = true)
+                    "Import the files of 'mc admin cluster iam export' and 'mc admin cluster bucket export'. It can be repeated. The exit code is 1 if anything was skipped.")
     int minio(
             @Parameters(paramLabel = "FILE", arity = "1..*", description = "Zip files that mc has written.")
                     List<String> files,

@@ -43,16 +43,9 @@ final class InspectionCommands {
     }
 
     /** {@code coffer admin audit}. */
-    @Command(
-            name = "audit",
-            description = "The audit log of all nodes.",
-            mixinStandardHelpOptions = true,
-            synopsisSubcommandLabel = "COMMAND")
+    @Command(name = "audit", description = "The audit log of all nodes.", synopsisSubcommandLabel = "COMMAND")
     static final class Audit extends Noun {
-        @Command(
-                name = "search",
-                description = "Search the audit log, newest first. --json shows all fields.",
-                mixinStandardHelpOptions = true)
+        @Command(name = "search", description = "Search the audit log, newest first. --json shows all fields.")
         int search(
                 @Mixin Filter filter,
                 @Option(
@@ -158,13 +151,11 @@ final class InspectionCommands {
     @Command(
             name = "request",
             description = "The last S3 requests of all gateways.",
-            mixinStandardHelpOptions = true,
             synopsisSubcommandLabel = "COMMAND")
     static final class Requests extends Noun {
         @Command(
                 name = "list",
-                description = "List recent, slow or refused requests, newest first. --json shows all fields.",
-                mixinStandardHelpOptions = true)
+                description = "List recent, slow or refused requests, newest first. --json shows all fields.")
         int list(
                 @Option(
                                 names = "--kind",

@@ -9,7 +9,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "inventory",
         description = "The reports of bucket inventories, which are configured through S3.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class InventoryCommand extends Noun {
     private static final List<String> COLUMNS =
@@ -17,8 +16,7 @@ final class InventoryCommand extends Noun {
 
     @Command(
             name = "list",
-            description = "Show the last report and the last failure of each inventory, of all buckets or of one.",
-            mixinStandardHelpOptions = true)
+            description = "Show the last report and the last failure of each inventory, of all buckets or of one.")
     int inventories(@Parameters(paramLabel = "BUCKET", arity = "0..1", defaultValue = "") String bucket)
             throws AdminFailure {
         return bucket.isEmpty()
@@ -26,10 +24,7 @@ final class InventoryCommand extends Noun {
                 : listPages(Map.of(), COLUMNS, "buckets", bucket, "inventories");
     }
 
-    @Command(
-            name = "run",
-            description = "Order a report now. It is made in the background.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "run", description = "Order a report now. It is made in the background.")
     int run(@Parameters(paramLabel = "BUCKET") String bucket, @Parameters(paramLabel = "ID") String id)
             throws AdminFailure {
         tell("POST", "buckets", bucket, "inventories", id, "run");

@@ -11,15 +11,11 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "job",
         description = "Background jobs, such as lifecycle, reclaiming of space and rewraps.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class JobCommand extends Noun {
     private static final String NAME = "The job's name, as 'job list' shows it.";
 
-    @Command(
-            name = "list",
-            description = "List the jobs of the cluster with their state, progress and last error.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List the jobs of the cluster with their state, progress and last error.")
     int list() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             JsonNode jobs = client.list(Map.of(), "jobs");
@@ -57,10 +53,7 @@ final class JobCommand extends Noun {
         return done > 0 ? done + " " + unit : "";
     }
 
-    @Command(
-            name = "show",
-            description = "Show a job, and its status in each process.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show a job, and its status in each process.")
     int show(@Parameters(paramLabel = "JOB", description = NAME) String job) throws AdminFailure {
         List<String> columns = List.of(
                 "node", "state", "reported", "lastRun", "done", "total", "expectedEnd", "lateSeconds", "lastError");
@@ -72,13 +65,12 @@ final class JobCommand extends Noun {
 
     @Command(
             name = "pause",
-            description = "Pause a job in every process until it is resumed. The pause survives restarts.",
-            mixinStandardHelpOptions = true)
+            description = "Pause a job in every process until it is resumed. The pause survives restarts.")
     int pause(@Parameters(paramLabel = "JOB", description = NAME) String job) throws AdminFailure {
         return tell("POST", "jobs", job, "pause");
     }
 
-    @Command(name = "resume", description = "Let a paused job continue.", mixinStandardHelpOptions = true)
+    @Command(name = "resume", description = "Let a paused job continue.")
     int resume(@Parameters(paramLabel = "JOB", description = NAME) String job) throws AdminFailure {
         return tell("POST", "jobs", job, "resume");
     }

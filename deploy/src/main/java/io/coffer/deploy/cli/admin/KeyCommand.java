@@ -14,11 +14,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** {@code coffer admin key}. */
-@Command(
-        name = "key",
-        description = "Access keys.",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND")
+@Command(name = "key", description = "Access keys.", synopsisSubcommandLabel = "COMMAND")
 final class KeyCommand extends Noun {
     /** What can be said of a key when it is made, and changed later. */
     static final class Settings {
@@ -55,8 +51,7 @@ final class KeyCommand extends Noun {
     @Command(
             name = "create",
             description =
-                    "Create a key. Its secret is shown only once. With a policy or an expiry it is a service account.",
-            mixinStandardHelpOptions = true)
+                    "Create a key. Its secret is shown only once. With a policy or an expiry it is a service account.")
     int create(
             @Option(
                             names = "--account",
@@ -101,7 +96,7 @@ final class KeyCommand extends Noun {
         return 0;
     }
 
-    @Command(name = "list", description = "List the keys that the caller may see.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List the keys that the caller may see.")
     int list(
             @Option(
                             names = "--account",
@@ -127,32 +122,23 @@ final class KeyCommand extends Noun {
                 "keys");
     }
 
-    @Command(
-            name = "show",
-            description = "Show a key with its policy and its last use.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show a key with its policy and its last use.")
     int show(@Parameters(paramLabel = "ID") String accessKey) throws AdminFailure {
         return get("keys", accessKey);
     }
 
-    @Command(
-            name = "set",
-            description = "Change only the given attributes. An empty value removes one.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "set", description = "Change only the given attributes. An empty value removes one.")
     int set(@Parameters(paramLabel = "ID") String accessKey, @Mixin Settings settings) throws AdminFailure {
         return send("PATCH", settings.given(), "keys", accessKey);
     }
 
-    @Command(name = "rename", description = "Rename a key.", mixinStandardHelpOptions = true)
+    @Command(name = "rename", description = "Rename a key.")
     int rename(@Parameters(paramLabel = "ID") String accessKey, @Parameters(paramLabel = "NAME") String name)
             throws AdminFailure {
         return send("PATCH", Map.of("name", name), "keys", accessKey);
     }
 
-    @Command(
-            name = "rotate",
-            description = "Replace a key's secret. The new one is shown only once.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "rotate", description = "Replace a key's secret. The new one is shown only once.")
     int rotate(
             @Parameters(paramLabel = "ID") String accessKey,
             @Option(
@@ -166,10 +152,7 @@ final class KeyCommand extends Noun {
         return send("POST", given("overlap", overlap), "keys", accessKey, "rotate");
     }
 
-    @Command(
-            name = "report",
-            description = "List keys that are unused, old or overprivileged.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "report", description = "List keys that are unused, old or overprivileged.")
     int report(
             @Option(
                             names = "--account",
@@ -196,17 +179,17 @@ final class KeyCommand extends Noun {
                 "key-report");
     }
 
-    @Command(name = "disable", aliases = "deactivate", description = "Disable a key.", mixinStandardHelpOptions = true)
+    @Command(name = "disable", aliases = "deactivate", description = "Disable a key.")
     int disable(@Parameters(paramLabel = "ID") String accessKey) throws AdminFailure {
         return tell("POST", "keys", accessKey, "disable");
     }
 
-    @Command(name = "enable", description = "Enable a disabled key.", mixinStandardHelpOptions = true)
+    @Command(name = "enable", description = "Enable a disabled key.")
     int enable(@Parameters(paramLabel = "ID") String accessKey) throws AdminFailure {
         return tell("POST", "keys", accessKey, "enable");
     }
 
-    @Command(name = "delete", description = "Delete a key.", mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Delete a key.")
     int delete(@Parameters(paramLabel = "ID") String accessKey) throws AdminFailure {
         return tell("DELETE", "keys", accessKey);
     }

@@ -7,14 +7,10 @@ import picocli.CommandLine.Command;
 @Command(
         name = "kms",
         description = "Key management: the keys that wrap the data keys of encrypted objects.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = KmsKeyCommand.class)
 final class KmsCommand extends Noun {
-    @Command(
-            name = "rewrap",
-            description = "Rewrap all keys with the current root key. Object data is not rewritten.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "rewrap", description = "Rewrap all keys with the current root key. Object data is not rewritten.")
     int rewrap() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             admin.print(client.post(Map.of(), "kms", "rewrap"));

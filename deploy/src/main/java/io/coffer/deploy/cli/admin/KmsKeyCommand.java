@@ -16,7 +16,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "key",
         description = "KMS keys, which are named by id, ARN or alias.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class KmsKeyCommand implements Callable<Integer> {
     @ParentCommand
@@ -32,7 +31,7 @@ final class KmsKeyCommand implements Callable<Integer> {
         throw new ParameterException(spec.commandLine(), "Missing required command");
     }
 
-    @Command(name = "create", description = "Create a key.", mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create a key.")
     int create(
             @Option(
                             names = "--alias",
@@ -58,8 +57,7 @@ final class KmsKeyCommand implements Callable<Integer> {
 
     @Command(
             name = "share",
-            description = "Set the other accounts that may use a key. Without arguments, only its owner may.",
-            mixinStandardHelpOptions = true)
+            description = "Set the other accounts that may use a key. Without arguments, only its owner may.")
     int share(
             @Parameters(index = "0", paramLabel = "ID") String id,
             @Parameters(
@@ -76,7 +74,7 @@ final class KmsKeyCommand implements Callable<Integer> {
         return 0;
     }
 
-    @Command(name = "list", description = "List keys.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List keys.")
     int list() throws AdminFailure {
         try (AdminClient client = kms.admin.client()) {
             kms.admin.print(
@@ -95,7 +93,7 @@ final class KmsKeyCommand implements Callable<Integer> {
         return 0;
     }
 
-    @Command(name = "rotate", description = "Add a key version, which new writes use.", mixinStandardHelpOptions = true)
+    @Command(name = "rotate", description = "Add a key version, which new writes use.")
     int rotate(@Parameters(paramLabel = "ID") String id) throws AdminFailure {
         try (AdminClient client = kms.admin.client()) {
             kms.admin.print(client.post(Map.of(), "kms", "keys", id, "rotate"));
@@ -106,8 +104,7 @@ final class KmsKeyCommand implements Callable<Integer> {
     @Command(
             name = "rewrap",
             description =
-                    "Rewrap the data keys of a key's earlier versions with its newest version. Object data is not rewritten. This runs in the background; 'rewraps' shows the progress.",
-            mixinStandardHelpOptions = true)
+                    "Rewrap the data keys of a key's earlier versions with its newest version. Object data is not rewritten. This runs in the background; 'rewraps' shows the progress.")
     int rewrap(@Parameters(paramLabel = "ID") String id) throws AdminFailure {
         try (AdminClient client = kms.admin.client()) {
             kms.admin.print(client.post(Map.of(), "kms", "keys", id, "rewrap"));
@@ -115,7 +112,7 @@ final class KmsKeyCommand implements Callable<Integer> {
         return 0;
     }
 
-    @Command(name = "rewraps", description = "Show the progress of rewraps.", mixinStandardHelpOptions = true)
+    @Command(name = "rewraps", description = "Show the progress of rewraps.")
     int rewraps() throws AdminFailure {
         try (AdminClient client = kms.admin.client()) {
             kms.admin.print(
@@ -137,15 +134,12 @@ final class KmsKeyCommand implements Callable<Integer> {
         return 0;
     }
 
-    @Command(
-            name = "disable",
-            description = "Disable a key, so that its objects cannot be used.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "disable", description = "Disable a key, so that its objects cannot be used.")
     int disable(@Parameters(paramLabel = "ID") String id) throws AdminFailure {
         return kms.tell("POST", "kms", "keys", id, "disable");
     }
 
-    @Command(name = "enable", description = "Enable a disabled key.", mixinStandardHelpOptions = true)
+    @Command(name = "enable", description = "Enable a disabled key.")
     int enable(@Parameters(paramLabel = "ID") String id) throws AdminFailure {
         return kms.tell("POST", "kms", "keys", id, "enable");
     }

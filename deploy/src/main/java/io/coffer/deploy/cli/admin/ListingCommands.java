@@ -22,7 +22,7 @@ final class ListingCommands {
             this.columns = columns;
         }
 
-        @Command(name = "list", description = "List all ${PARENT-COMMAND-NAME}s.", mixinStandardHelpOptions = true)
+        @Command(name = "list", description = "List all ${PARENT-COMMAND-NAME}s.")
         int list() throws AdminFailure {
             try (AdminClient client = admin.client()) {
                 admin.print(client.list(Map.of(), path), columns);
@@ -31,7 +31,7 @@ final class ListingCommands {
         }
     }
 
-    @Command(name = "bucket", description = "Buckets of all accounts.", mixinStandardHelpOptions = true)
+    @Command(name = "bucket", description = "Buckets of all accounts.")
     static final class Buckets extends Listing {
         private static final Duration POLL = Duration.ofMillis(500);
 
@@ -41,7 +41,7 @@ final class ListingCommands {
                     List.of("name", "ownerId", "region", "state", "versioning", "created", "owner", "protection"));
         }
 
-        @Command(name = "delete", description = "Delete a bucket of any account.", mixinStandardHelpOptions = true)
+        @Command(name = "delete", description = "Delete a bucket of any account.")
         int delete(
                 @Parameters(paramLabel = "NAME") String bucket,
                 @Option(names = "--force", description = "Also delete its contents, except locked versions.")
@@ -75,8 +75,7 @@ final class ListingCommands {
         @Command(
                 name = "partitions",
                 description =
-                        "List the partitions of a bucket with their keys, groups, sizes and load, and show whether it is cut automatically.",
-                mixinStandardHelpOptions = true)
+                        "List the partitions of a bucket with their keys, groups, sizes and load, and show whether it is cut automatically.")
         int partitions(@Parameters(paramLabel = "NAME") String bucket) throws AdminFailure {
             try (AdminClient client = admin.client()) {
                 new BucketCuts(admin, client, bucket).print();
@@ -86,8 +85,7 @@ final class ListingCommands {
 
         @Command(
                 name = "access-log",
-                description = "Show whether the access log of a bucket is delivered, and the reason if it is not.",
-                mixinStandardHelpOptions = true)
+                description = "Show whether the access log of a bucket is delivered, and the reason if it is not.")
         int accessLog(@Parameters(paramLabel = "NAME") String bucket) throws AdminFailure {
             return get("buckets", bucket, "access-log");
         }
@@ -95,8 +93,7 @@ final class ListingCommands {
         @Command(
                 name = "split",
                 description =
-                        "Cut a bucket at some keys, and wait until each part has its own metadata group. This cannot be undone, and renames and compositions across a cut are not atomic.",
-                mixinStandardHelpOptions = true)
+                        "Cut a bucket at some keys, and wait until each part has its own metadata group. This cannot be undone, and renames and compositions across a cut are not atomic.")
         int split(
                 @Parameters(index = "0", paramLabel = "NAME") String bucket,
                 @Parameters(
@@ -128,8 +125,7 @@ final class ListingCommands {
 
         @Command(
                 name = "keep-whole",
-                description = "Forbid further cuts of a bucket, or agree to automatic ones with --off.",
-                mixinStandardHelpOptions = true)
+                description = "Forbid further cuts of a bucket, or agree to automatic ones with --off.")
         int keepWhole(
                 @Parameters(paramLabel = "NAME") String bucket,
                 @Option(
@@ -143,8 +139,7 @@ final class ListingCommands {
 
         @Command(
                 name = "own",
-                description = "List the buckets that the caller may use, with its prefixes and their usage.",
-                mixinStandardHelpOptions = true)
+                description = "List the buckets that the caller may use, with its prefixes and their usage.")
         int own() throws AdminFailure {
             try (AdminClient client = admin.client()) {
                 admin.print(
@@ -156,8 +151,7 @@ final class ListingCommands {
 
         @Command(
                 name = "options",
-                description = "Show the regions, protection policies and features for the caller's new buckets.",
-                mixinStandardHelpOptions = true)
+                description = "Show the regions, protection policies and features for the caller's new buckets.")
         int options() throws AdminFailure {
             try (AdminClient client = admin.client()) {
                 admin.print(client.get("bucket-options"));
@@ -167,8 +161,7 @@ final class ListingCommands {
 
         @Command(
                 name = "misnamed",
-                description = "List the buckets whose names break their owners' current naming rules.",
-                mixinStandardHelpOptions = true)
+                description = "List the buckets whose names break their owners' current naming rules.")
         int misnamed() throws AdminFailure {
             try (AdminClient client = admin.client()) {
                 admin.print(client.list(Map.of("misnamed", "true"), "buckets"), List.of("name", "owner", "brokenRule"));
@@ -178,8 +171,7 @@ final class ListingCommands {
 
         @Command(
                 name = "purges",
-                description = "List the buckets that are being deleted with their contents, and the progress.",
-                mixinStandardHelpOptions = true)
+                description = "List the buckets that are being deleted with their contents, and the progress.")
         int purges() throws AdminFailure {
             try (AdminClient client = admin.client()) {
                 admin.print(
@@ -190,10 +182,7 @@ final class ListingCommands {
         }
     }
 
-    @Command(
-            name = "region",
-            description = "Regions, and the sites that store their data.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "region", description = "Regions, and the sites that store their data.")
     static final class Regions extends Listing {
         Regions() {
             super("regions", List.of("name", "isDefault", "protection", "sites"));

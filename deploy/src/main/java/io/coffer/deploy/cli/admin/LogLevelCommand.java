@@ -9,26 +9,19 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** {@code coffer admin log-level}. Its commands print what they got, and then fail if a node has not answered. */
-@Command(
-        name = "log-level",
-        description = "The log levels of running processes.",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND")
+@Command(name = "log-level", description = "The log levels of running processes.", synopsisSubcommandLabel = "COMMAND")
 final class LogLevelCommand extends Noun {
     private static final String PATH = "log-levels";
     private static final String NODE = "The name or id of one node. Default: all nodes";
 
-    @Command(name = "list", description = "List the changed levels of all nodes.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List the changed levels of all nodes.")
     int list() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             return print(client.get(PATH));
         }
     }
 
-    @Command(
-            name = "set",
-            description = "Change the level of a logger for a limited time.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "set", description = "Change the level of a logger for a limited time.")
     int set(
             @Parameters(paramLabel = "LEVEL", description = "error, warn, info or debug.") String level,
             @Option(
@@ -51,10 +44,7 @@ final class LogLevelCommand extends Noun {
         }
     }
 
-    @Command(
-            name = "reset",
-            description = "Return to the configured levels now, and list the changes that end.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "reset", description = "Return to the configured levels now, and list the changes that end.")
     int reset(
             @Option(
                             names = "--logger",

@@ -22,13 +22,9 @@ final class NodeCommand {
         return 0;
     }
 
-    @Command(
-            name = "node",
-            description = "The processes of the cluster.",
-            mixinStandardHelpOptions = true,
-            synopsisSubcommandLabel = "COMMAND")
+    @Command(name = "node", description = "The processes of the cluster.", synopsisSubcommandLabel = "COMMAND")
     static final class Nodes extends Noun {
-        @Command(name = "list", description = "List nodes.", mixinStandardHelpOptions = true)
+        @Command(name = "list", description = "List nodes.")
         int list() throws AdminFailure {
             return list(
                     "nodes",
@@ -38,8 +34,7 @@ final class NodeCommand {
         @Command(
                 name = "drain",
                 description =
-                        "Move a dataserver's data or a metaserver's groups to other nodes, and place nothing new on it.",
-                mixinStandardHelpOptions = true)
+                        "Move a dataserver's data or a metaserver's groups to other nodes, and place nothing new on it.")
         int drain(
                 @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
                 @Option(names = "--force", description = FORCE_DRAIN) boolean force)
@@ -51,19 +46,13 @@ final class NodeCommand {
                             + "Follow a metaserver with 'coffer admin metaserver list'; it keeps each group until another metaserver can take its place.");
         }
 
-        @Command(
-                name = "undrain",
-                description = "Cancel a drain, and return the node to service.",
-                mixinStandardHelpOptions = true)
+        @Command(name = "undrain", description = "Cancel a drain, and return the node to service.")
         int undrain(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
                 throws AdminFailure {
             return tell("POST", "nodes", node, "undrain");
         }
 
-        @Command(
-                name = "maintain",
-                description = "Let a node be down for a time without a rebuild.",
-                mixinStandardHelpOptions = true)
+        @Command(name = "maintain", description = "Let a node be down for a time without a rebuild.")
         int maintain(
                 @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
                 @Option(
@@ -78,7 +67,7 @@ final class NodeCommand {
             return send("POST", Map.of("duration", duration, "force", force), "nodes", node, "maintain");
         }
 
-        @Command(name = "resume", description = "End the maintenance of a node.", mixinStandardHelpOptions = true)
+        @Command(name = "resume", description = "End the maintenance of a node.")
         int resume(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
                 throws AdminFailure {
             return tell("POST", "nodes", node, "resume");
@@ -86,17 +75,13 @@ final class NodeCommand {
 
         @Command(
                 name = "lost",
-                description = "Declare a dataserver that is down lost, and rebuild its data on other nodes now.",
-                mixinStandardHelpOptions = true)
+                description = "Declare a dataserver that is down lost, and rebuild its data on other nodes now.")
         int lost(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
                 throws AdminFailure {
             return tell("POST", "nodes", node, "lost");
         }
 
-        @Command(
-                name = "remove",
-                description = "Remove an empty node from the cluster permanently.",
-                mixinStandardHelpOptions = true)
+        @Command(name = "remove", description = "Remove an empty node from the cluster permanently.")
         int remove(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
                 throws AdminFailure {
             return tell("DELETE", "nodes", node);
@@ -106,13 +91,11 @@ final class NodeCommand {
     @Command(
             name = "metaserver",
             description = "The metaservers and their metadata groups.",
-            mixinStandardHelpOptions = true,
             synopsisSubcommandLabel = "COMMAND")
     static final class Metaservers extends Noun {
         @Command(
                 name = "list",
-                description = "List the metadata groups with their members, size, load, moves and splits.",
-                mixinStandardHelpOptions = true)
+                description = "List the metadata groups with their members, size, load, moves and splits.")
         int list() throws AdminFailure {
             try (AdminClient client = admin.client()) {
                 JsonNode groups = client.list(Map.of("splits", "true"), "metaservers");
@@ -151,30 +134,22 @@ final class NodeCommand {
         @Command(
                 name = "add",
                 description =
-                        "Put a metaserver into use. Up to five metaservers then have every group; more share the groups.",
-                mixinStandardHelpOptions = true)
+                        "Put a metaserver into use. Up to five metaservers then have every group; more share the groups.")
         int add(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
                 throws AdminFailure {
             return tell("POST", "metaservers", node);
         }
 
-        @Command(
-                name = "remove",
-                description = "Drain a metaserver and remove it from every group.",
-                mixinStandardHelpOptions = true)
+        @Command(name = "remove", description = "Drain a metaserver and remove it from every group.")
         int remove(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
                 throws AdminFailure {
             return tell("DELETE", "metaservers", node);
         }
     }
 
-    @Command(
-            name = "disk",
-            description = "The disks of the dataservers.",
-            mixinStandardHelpOptions = true,
-            synopsisSubcommandLabel = "COMMAND")
+    @Command(name = "disk", description = "The disks of the dataservers.", synopsisSubcommandLabel = "COMMAND")
     static final class Disks extends Noun {
-        @Command(name = "list", description = "List disks.", mixinStandardHelpOptions = true)
+        @Command(name = "list", description = "List disks.")
         int list() throws AdminFailure {
             return list(
                     "disks",
@@ -194,7 +169,7 @@ final class NodeCommand {
                             "reason"));
         }
 
-        @Command(name = "locate", description = "Turn on the LED of a disk's bay.", mixinStandardHelpOptions = true)
+        @Command(name = "locate", description = "Turn on the LED of a disk's bay.")
         int locate(
                 @Parameters(paramLabel = "DISK", description = ID_OR_PATH) String disk,
                 @Option(names = "--off", description = "Turn it off.") boolean off)
@@ -202,10 +177,7 @@ final class NodeCommand {
             return tell(off ? "DELETE" : "PUT", "disks", idOf(disk), "locate");
         }
 
-        @Command(
-                name = "drain",
-                description = "Move a disk's data to other disks, and place no new data on it.",
-                mixinStandardHelpOptions = true)
+        @Command(name = "drain", description = "Move a disk's data to other disks, and place no new data on it.")
         int drain(
                 @Parameters(paramLabel = "DISK", description = ID_OR_PATH) String disk,
                 @Option(names = "--force", description = FORCE_DRAIN) boolean force)
@@ -214,26 +186,19 @@ final class NodeCommand {
             return drainHasBegun(admin, "'coffer admin disk drains' shows its progress.");
         }
 
-        @Command(
-                name = "drains",
-                description = "Show the progress of all drains, those of nodes included.",
-                mixinStandardHelpOptions = true)
+        @Command(name = "drains", description = "Show the progress of all drains, those of nodes included.")
         int drains() throws AdminFailure {
             return list("drains", List.of("diskId", "node", "path", "state", "volumes", "leftBytes", "obstacle"));
         }
 
-        @Command(
-                name = "undrain",
-                description = "Cancel a drain, and return the disk to service.",
-                mixinStandardHelpOptions = true)
+        @Command(name = "undrain", description = "Cancel a drain, and return the disk to service.")
         int undrain(@Parameters(paramLabel = "DISK", description = ID_OR_PATH) String disk) throws AdminFailure {
             return tell("POST", "disks", idOf(disk), "undrain");
         }
 
         @Command(
                 name = "replace",
-                description = "Declare a disk permanently lost, so that a new disk can take its path.",
-                mixinStandardHelpOptions = true)
+                description = "Declare a disk permanently lost, so that a new disk can take its path.")
         int replace(@Parameters(paramLabel = "DISK", description = "The id of the lost disk.") String disk)
                 throws AdminFailure {
             return tell("POST", "disks", disk, "replace");
@@ -241,8 +206,7 @@ final class NodeCommand {
 
         @Command(
                 name = "adopt",
-                description = "Assign disks and their data to the dataserver on which they are now mounted.",
-                mixinStandardHelpOptions = true)
+                description = "Assign disks and their data to the dataserver on which they are now mounted.")
         int adopt(
                 @Parameters(paramLabel = "DISK", arity = "1..*", description = "The id of a disk.") List<String> disks,
                 @Option(
@@ -260,8 +224,7 @@ final class NodeCommand {
 
         @Command(
                 name = "remove",
-                description = "Remove a drained or permanently lost disk that no volume uses any more.",
-                mixinStandardHelpOptions = true)
+                description = "Remove a drained or permanently lost disk that no volume uses any more.")
         int remove(@Parameters(paramLabel = "DISK", description = ID_OR_PATH) String disk) throws AdminFailure {
             return tell("DELETE", "disks", idOf(disk));
         }

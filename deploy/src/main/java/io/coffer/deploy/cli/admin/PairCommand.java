@@ -18,7 +18,6 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "pair",
         description = "A second cluster that has the same buckets, objects, users and keys.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class PairCommand extends Noun {
     /** The start and the comparison read every identity and bucket. */
@@ -30,8 +29,7 @@ final class PairCommand extends Noun {
     @Command(
             name = "start",
             description =
-                    "Pair this cluster with another one, and enable versioning on all buckets. For a pair, renew the keys and addresses.",
-            mixinStandardHelpOptions = true)
+                    "Pair this cluster with another one, and enable versioning on all buckets. For a pair, renew the keys and addresses.")
     int start(
             @Parameters(paramLabel = "ENDPOINT", description = "The S3 address of the other cluster.") String endpoint,
             @Option(
@@ -95,10 +93,7 @@ final class PairCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "status",
-            description = "Show what each site has not yet sent, and what is refused.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "status", description = "Show what each site has not yet sent, and what is refused.")
     int status() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             JsonNode status = client.get("pair");
@@ -119,8 +114,7 @@ final class PairCommand extends Noun {
     @Command(
             name = "verify",
             description =
-                    "Compare all identities, settings and versions of both sites, and fail unless they are equal.",
-            mixinStandardHelpOptions = true)
+                    "Compare all identities, settings and versions of both sites, and fail unless they are equal.")
     int verify(
             @Option(names = "--content", description = "Also read and compare the bytes of all objects.")
                     boolean content)
@@ -197,8 +191,7 @@ final class PairCommand extends Noun {
 
     @Command(
             name = "stop",
-            description = "End the pairing, also if the other site is gone. Both sites keep all that they have.",
-            mixinStandardHelpOptions = true)
+            description = "End the pairing, also if the other site is gone. Both sites keep all that they have.")
     int stop() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             client.waitUpTo(PATIENCE);

@@ -15,7 +15,6 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "policy",
         description = "Access policies of users, groups and roles. See 'protection' for the redundancy of data.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class PolicyCommand extends Noun {
     private static final String INLINE = "inline-policies";
@@ -58,10 +57,7 @@ final class PolicyCommand extends Noun {
         }
     }
 
-    @Command(
-            name = "check",
-            description = "Check a document without storing it. A fault is an error.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "check", description = "Check a document without storing it. A fault is an error.")
     int check(
             @Parameters(paramLabel = "FILE", description = "The document; - for standard input.") String file,
             @Option(names = "--trust", description = "Check it as a role's trust policy.") boolean trust)
@@ -76,7 +72,7 @@ final class PolicyCommand extends Noun {
         return 0;
     }
 
-    @Command(name = "create", description = "Create a policy.", mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create a policy.")
     int create(
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "FILE", description = "The document; - for standard input.") String file,
@@ -90,7 +86,7 @@ final class PolicyCommand extends Noun {
                 account.path("policies"));
     }
 
-    @Command(name = "update", description = "Replace the document of a policy.", mixinStandardHelpOptions = true)
+    @Command(name = "update", description = "Replace the document of a policy.")
     int update(
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "FILE", description = "The document; - for standard input.") String file,
@@ -99,7 +95,7 @@ final class PolicyCommand extends Noun {
         return send("PUT", Map.of("document", TextFile.read(file, "policy")), account.path("policies", name));
     }
 
-    @Command(name = "list", description = "List policies.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List policies.")
     int list(
             @Mixin AccountOption account,
             @Mixin PrefixOption prefix,
@@ -109,15 +105,12 @@ final class PolicyCommand extends Noun {
                 prefix.and(flag("builtIn", builtIn)), List.of("name", "arn", "description"), account.path("policies"));
     }
 
-    @Command(name = "show", description = "Show a policy with its document.", mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show a policy with its document.")
     int show(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
         return get(account.path("policies", name));
     }
 
-    @Command(
-            name = "attach",
-            description = "Attach a policy to a user, group or role.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "attach", description = "Attach a policy to a user, group or role.")
     int attach(
             @Parameters(paramLabel = "NAME") String name,
             @ArgGroup(multiplicity = "1") Holder holder,
@@ -126,10 +119,7 @@ final class PolicyCommand extends Noun {
         return tell("PUT", holder.path(account, "policies", name));
     }
 
-    @Command(
-            name = "detach",
-            description = "Detach a policy from a user, group or role.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "detach", description = "Detach a policy from a user, group or role.")
     int detach(
             @Parameters(paramLabel = "NAME") String name,
             @ArgGroup(multiplicity = "1") Holder holder,
@@ -138,10 +128,7 @@ final class PolicyCommand extends Noun {
         return tell("DELETE", holder.path(account, "policies", name));
     }
 
-    @Command(
-            name = "put-inline",
-            description = "Create or replace an inline policy of a user, group or role.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "put-inline", description = "Create or replace an inline policy of a user, group or role.")
     int putInline(
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "FILE", description = "The document; - for standard input.") String file,
@@ -151,10 +138,7 @@ final class PolicyCommand extends Noun {
         return send("PUT", Map.of("document", TextFile.read(file, "policy")), holder.path(account, INLINE, name));
     }
 
-    @Command(
-            name = "show-inline",
-            description = "Show an inline policy with its document.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "show-inline", description = "Show an inline policy with its document.")
     int showInline(
             @Parameters(paramLabel = "NAME") String name,
             @ArgGroup(multiplicity = "1") Holder holder,
@@ -163,7 +147,7 @@ final class PolicyCommand extends Noun {
         return get(holder.path(account, INLINE, name));
     }
 
-    @Command(name = "delete-inline", description = "Delete an inline policy.", mixinStandardHelpOptions = true)
+    @Command(name = "delete-inline", description = "Delete an inline policy.")
     int deleteInline(
             @Parameters(paramLabel = "NAME") String name,
             @ArgGroup(multiplicity = "1") Holder holder,
@@ -172,10 +156,7 @@ final class PolicyCommand extends Noun {
         return tell("DELETE", holder.path(account, INLINE, name));
     }
 
-    @Command(
-            name = "set-boundary",
-            description = "Make a policy the permissions boundary of a user or role.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "set-boundary", description = "Make a policy the permissions boundary of a user or role.")
     int setBoundary(
             @Parameters(paramLabel = "NAME") String name,
             @ArgGroup(multiplicity = "1") Bounded holder,
@@ -184,15 +165,12 @@ final class PolicyCommand extends Noun {
         return tell("PUT", account.path(holder.list(), holder.name(), "boundary", name));
     }
 
-    @Command(
-            name = "remove-boundary",
-            description = "Remove the permissions boundary of a user or role.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "remove-boundary", description = "Remove the permissions boundary of a user or role.")
     int removeBoundary(@ArgGroup(multiplicity = "1") Bounded holder, @Mixin AccountOption account) throws AdminFailure {
         return tell("DELETE", account.path(holder.list(), holder.name(), "boundary"));
     }
 
-    @Command(name = "delete", description = "Delete a policy that is not attached.", mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Delete a policy that is not attached.")
     int delete(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
         return tell("DELETE", account.path("policies", name));
     }

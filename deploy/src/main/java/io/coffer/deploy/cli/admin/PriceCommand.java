@@ -16,7 +16,6 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
         name = "price",
         description = "Price lists, from which monthly statements are computed.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class PriceCommand extends Noun {
     private static final String FORCE = "Accept that the statements of past months change.";
@@ -88,10 +87,7 @@ final class PriceCommand extends Noun {
         }
     }
 
-    @Command(
-            name = "list",
-            description = "List the price lists. Each applies until the next one begins.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List the price lists. Each applies until the next one begins.")
     int list() throws AdminFailure {
         return list(
                 "prices",
@@ -109,10 +105,7 @@ final class PriceCommand extends Noun {
                         "policies"));
     }
 
-    @Command(
-            name = "set",
-            description = "Set prices from a month on, and keep the others that apply to it.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "set", description = "Set prices from a month on, and keep the others that apply to it.")
     int set(
             @Option(
                             names = "--from",
@@ -169,10 +162,7 @@ final class PriceCommand extends Noun {
         return policies;
     }
 
-    @Command(
-            name = "delete",
-            description = "Remove a price list. The one before it then applies.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Remove a price list. The one before it then applies.")
     int remove(
             @Option(
                             names = "--from",

@@ -19,7 +19,6 @@ import tools.jackson.databind.node.JsonNodeFactory;
         name = "profile",
         description =
                 "Profiles and profile settings (switches): the S3 dialect of the cluster (by default), a tenant, an account or a bucket.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class ProfileCommand extends Noun {
     private static final String PROFILE = "profile";
@@ -29,20 +28,17 @@ final class ProfileCommand extends Noun {
         return level == null ? new String[] {PROFILE} : level.path(PROFILE);
     }
 
-    @Command(name = "list", description = "List profiles.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List profiles.")
     int list() throws AdminFailure {
         return list("profiles", List.of("name", "version", "builtIn"));
     }
 
-    @Command(name = "switches", description = "List all profile settings.", mixinStandardHelpOptions = true)
+    @Command(name = "switches", description = "List all profile settings.")
     int switches() throws AdminFailure {
         return list("switches", List.of("name", "level", "guard", "defaultValue", "values"));
     }
 
-    @Command(
-            name = "show",
-            description = "Show a profile, or the settings in effect at a level and their origin.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show a profile, or the settings in effect at a level and their origin.")
     int show(
             @ArgGroup @Nullable LevelOptions level,
             @Option(names = "--all", description = "Include settings that have their defaults.") boolean all,
@@ -65,8 +61,7 @@ final class ProfileCommand extends Noun {
 
     @Command(
             name = "set",
-            description = "Set a level's profile, individual settings, or both. Other settings are unchanged.",
-            mixinStandardHelpOptions = true)
+            description = "Set a level's profile, individual settings, or both. Other settings are unchanged.")
     int set(
             @ArgGroup @Nullable LevelOptions level,
             @Parameters(
@@ -78,10 +73,7 @@ final class ProfileCommand extends Noun {
         return change("PATCH", document(words, PROFILE), level);
     }
 
-    @Command(
-            name = "unset",
-            description = "Unset settings, so that the profile and higher levels apply.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "unset", description = "Unset settings, so that the profile and higher levels apply.")
     int unset(
             @ArgGroup @Nullable LevelOptions level,
             @Option(names = "--all", description = "Unset the profile and all settings of this level.") boolean all,
@@ -107,10 +99,7 @@ final class ProfileCommand extends Noun {
                 level);
     }
 
-    @Command(
-            name = "define",
-            description = "Define a custom profile, or its next version.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "define", description = "Define a custom profile, or its next version.")
     int define(
             @Parameters(index = "0", paramLabel = "NAME") String name,
             @Parameters(
@@ -126,10 +115,7 @@ final class ProfileCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "retire",
-            description = "Retire a custom profile. Levels that use it keep it.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "retire", description = "Retire a custom profile. Levels that use it keep it.")
     int retire(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
         return tell("DELETE", "profiles", name);
     }

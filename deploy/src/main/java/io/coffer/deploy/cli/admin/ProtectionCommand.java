@@ -13,17 +13,13 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "protection",
         description = "Protection policies, which define the replication or erasure coding of buckets.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class ProtectionCommand extends Noun {
     private static final String PROTECTION = "protection";
     private static final String POLICIES = "policies";
     private static final String DEFAULT = "default";
 
-    @Command(
-            name = "create",
-            description = "Create a policy. It cannot be changed later.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create a policy. It cannot be changed later.")
     int create(
             @Parameters(paramLabel = "NAME", description = "Letters, digits, hyphens and underscores.") String name,
             @Mixin PolicyOptions options)
@@ -36,10 +32,7 @@ final class ProtectionCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "list",
-            description = "List the policies that are defined or in use.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List the policies that are defined or in use.")
     int list() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             admin.print(
@@ -58,7 +51,7 @@ final class ProtectionCommand extends Noun {
         return 0;
     }
 
-    @Command(name = "show", description = "Show one policy.", mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show one policy.")
     int show(@Parameters(paramLabel = "NAME", description = "A policy, or a scheme such as ec-4+2.") String name)
             throws AdminFailure {
         try (AdminClient client = admin.client()) {
@@ -67,10 +60,7 @@ final class ProtectionCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "default",
-            description = "Set the default policy of new buckets, and print the defaults.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "default", description = "Set the default policy of new buckets, and print the defaults.")
     int defaults(
             @Parameters(
                             paramLabel = "NAME",
@@ -100,19 +90,13 @@ final class ProtectionCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "delete",
-            description = "Delete a policy that no bucket or default uses.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Delete a policy that no bucket or default uses.")
     int delete(@Parameters(paramLabel = "NAME", description = "A policy, or a scheme that is listed.") String name)
             throws AdminFailure {
         return tell("DELETE", PROTECTION, POLICIES, name);
     }
 
-    @Command(
-            name = "plan",
-            description = "Show a policy's capacity, failure tolerance and durability in this cluster.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "plan", description = "Show a policy's capacity, failure tolerance and durability in this cluster.")
     int plan(
             @Parameters(
                             paramLabel = "NAME",
@@ -139,8 +123,7 @@ final class ProtectionCommand extends Noun {
 
     @Command(
             name = "convert",
-            description = "Give a bucket another policy. New data follow it at once, and old data in the background.",
-            mixinStandardHelpOptions = true)
+            description = "Give a bucket another policy. New data follow it at once, and old data in the background.")
     int convert(
             @Parameters(paramLabel = "BUCKET", description = "The bucket's name, or TENANT:NAME.") String bucket,
             @Parameters(paramLabel = "POLICY", description = "A policy, or a scheme such as ec-4+2.") String policy)
@@ -157,10 +140,7 @@ final class ProtectionCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "conversions",
-            description = "Show the progress of the conversions of buckets.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "conversions", description = "Show the progress of the conversions of buckets.")
     int conversions() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             admin.print(

@@ -13,12 +13,11 @@ import picocli.CommandLine.Option;
         name = "quota",
         description =
                 "Quotas: hard limits on the bytes, objects, metadata entries and buckets of a tenant, an account or a bucket.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class QuotaCommand extends LimitsNoun {
     private static final String QUOTA = "quota";
 
-    @Command(name = "list", description = "List quotas with their use.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List quotas with their use.")
     int list() throws AdminFailure {
         return listPages(
                 Map.of(),
@@ -37,15 +36,14 @@ final class QuotaCommand extends LimitsNoun {
                 "quotas");
     }
 
-    @Command(name = "show", description = "Show a quota with its use.", mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show a quota with its use.")
     int show(@ArgGroup(multiplicity = "1") LevelOptions holder) throws AdminFailure {
         return showLimits(QUOTA, holder.path(QUOTA));
     }
 
     @Command(
             name = "set",
-            description = "Set limits of a quota, and keep its others. The value 'none' removes a limit.",
-            mixinStandardHelpOptions = true)
+            description = "Set limits of a quota, and keep its others. The value 'none' removes a limit.")
     int set(
             @ArgGroup(multiplicity = "1") LevelOptions holder,
             @Option(
@@ -112,7 +110,7 @@ final class QuotaCommand extends LimitsNoun {
         return Long.parseLong(text);
     }
 
-    @Command(name = "delete", description = "Remove a quota.", mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Remove a quota.")
     int delete(@ArgGroup(multiplicity = "1") LevelOptions holder) throws AdminFailure {
         return tell("DELETE", holder.path(QUOTA));
     }

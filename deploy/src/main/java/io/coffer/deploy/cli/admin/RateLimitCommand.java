@@ -14,7 +14,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "rate-limit",
         description = "Rate limits: the requests and bytes per second of a tenant, an account, a user or a bucket.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class RateLimitCommand extends LimitsNoun {
     private static final String NOUN = "rate limit";
@@ -30,10 +29,7 @@ final class RateLimitCommand extends LimitsNoun {
         String name;
     }
 
-    @Command(
-            name = "list",
-            description = "List rate limits with their present use. All values are per second.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List rate limits with their present use. All values are per second.")
     int list() throws AdminFailure {
         return listPages(
                 Map.of(),
@@ -53,18 +49,12 @@ final class RateLimitCommand extends LimitsNoun {
                 "rate-limits");
     }
 
-    @Command(
-            name = "show",
-            description = "Show a rate limit with its present use. All values are per second.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show a rate limit with its present use. All values are per second.")
     int show(@ArgGroup @Nullable LevelOptions level, @Mixin UserOption user) throws AdminFailure {
         return showLimits(NOUN, path(level, user));
     }
 
-    @Command(
-            name = "set",
-            description = "Set some limits, and keep the others. The value 'none' removes a limit.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "set", description = "Set some limits, and keep the others. The value 'none' removes a limit.")
     int set(
             @ArgGroup @Nullable LevelOptions level,
             @Mixin UserOption user,
@@ -97,7 +87,7 @@ final class RateLimitCommand extends LimitsNoun {
                 new Limit("--bytes-out", "bytesOut", bytesOut, RateText::bytes));
     }
 
-    @Command(name = "delete", description = "Remove a rate limit.", mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Remove a rate limit.")
     int delete(@ArgGroup @Nullable LevelOptions level, @Mixin UserOption user) throws AdminFailure {
         return tell("DELETE", path(level, user));
     }

@@ -15,16 +15,12 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "rebalance",
         description = "Moves of data from fuller disks to emptier ones.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class RebalanceCommand extends Noun {
     private static final String CHOICES =
             "spread never narrows the spread of a volume; space may narrow it, within the placement rule.";
 
-    @Command(
-            name = "status",
-            description = "Show how full each disk is, and the progress of rebalancing.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "status", description = "Show how full each disk is, and the progress of rebalancing.")
     int status() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             print(client.get("rebalance"));
@@ -32,10 +28,7 @@ final class RebalanceCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "plan",
-            description = "Show which members will move and how long that will take. Changes nothing.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "plan", description = "Show which members will move and how long that will take. Changes nothing.")
     int plan(
             @Option(
                             names = "--prefer",
@@ -57,8 +50,7 @@ final class RebalanceCommand extends Noun {
 
     @Command(
             name = "prefer",
-            description = "Choose between the widest spread and evenly filled disks, where they conflict.",
-            mixinStandardHelpOptions = true)
+            description = "Choose between the widest spread and evenly filled disks, where they conflict.")
     int prefer(@Parameters(paramLabel = "PREFERENCE", description = CHOICES) String prefer) throws AdminFailure {
         try (AdminClient client = admin.client()) {
             print(Objects.requireNonNull(client.send("PUT", Map.of("prefer", prefer), "rebalance")));

@@ -13,7 +13,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "remote",
         description = "Other S3 stores, for replication, adoption and tiering.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class RemoteCommand extends Noun {
     /** The options of a remote's definition. */
@@ -101,8 +100,7 @@ final class RemoteCommand extends Noun {
 
     @Command(
             name = "set",
-            description = "Add a remote, or change the given settings of one. New keys are tested first.",
-            mixinStandardHelpOptions = true)
+            description = "Add a remote, or change the given settings of one. New keys are tested first.")
     int set(
             @Parameters(index = "0", paramLabel = "NAME") String name,
             @Parameters(
@@ -117,15 +115,12 @@ final class RemoteCommand extends Noun {
         return send("PUT", definition.members(endpoint, this), "remotes", name);
     }
 
-    @Command(name = "list", description = "List the remotes.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List the remotes.")
     int list() throws AdminFailure {
         return list("remotes", List.of("name", "endpoint", "region", "accessKey", "accounts", "bytesPerSecond"));
     }
 
-    @Command(
-            name = "buckets",
-            description = "List the buckets of remotes that belong to accounts.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "buckets", description = "List the buckets of remotes that belong to accounts.")
     int buckets() throws AdminFailure {
         return list("remote-buckets", List.of("remote", "bucket", "accounts"));
     }
@@ -133,8 +128,7 @@ final class RemoteCommand extends Noun {
     @Command(
             name = "assign",
             description =
-                    "Give a bucket of a remote, with its objects, to accounts. The rules of other accounts then wait.",
-            mixinStandardHelpOptions = true)
+                    "Give a bucket of a remote, with its objects, to accounts. The rules of other accounts then wait.")
     int assign(
             @Parameters(index = "0", paramLabel = "REMOTE/BUCKET") String place,
             @Parameters(index = "1", paramLabel = "ACCOUNTS", description = "Separated by commas.") String accounts)
@@ -142,10 +136,7 @@ final class RemoteCommand extends Noun {
         return send("PUT", given("accounts", accounts), pathOf(place));
     }
 
-    @Command(
-            name = "free",
-            description = "Take a bucket of a remote from its accounts. Its objects stay there.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "free", description = "Take a bucket of a remote from its accounts. Its objects stay there.")
     int free(@Parameters(paramLabel = "REMOTE/BUCKET") String place) throws AdminFailure {
         return tell("DELETE", pathOf(place));
     }
@@ -158,10 +149,7 @@ final class RemoteCommand extends Noun {
         return new String[] {"remotes", names[0], "buckets", names[1]};
     }
 
-    @Command(
-            name = "test",
-            description = "Fail unless the remote answers and knows its keys.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "test", description = "Fail unless the remote answers and knows its keys.")
     int test(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
         tell("POST", "remotes", name, "test");
         if (!admin.printsJson()) {
@@ -170,10 +158,7 @@ final class RemoteCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "remove",
-            description = "Remove a remote. Changes that are to be replicated to it keep waiting.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "remove", description = "Remove a remote. Changes that are to be replicated to it keep waiting.")
     int remove(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
         return tell("DELETE", "remotes", name);
     }

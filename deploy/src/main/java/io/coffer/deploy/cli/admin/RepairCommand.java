@@ -9,16 +9,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin repair}. */
-@Command(
-        name = "repair",
-        description = "The repair of lost redundancy.",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND")
+@Command(name = "repair", description = "The repair of lost redundancy.", synopsisSubcommandLabel = "COMMAND")
 final class RepairCommand extends Noun {
     @Command(
             name = "status",
-            description = "Show the health of volumes, and the rate, expected end and obstacles of repair.",
-            mixinStandardHelpOptions = true)
+            description = "Show the health of volumes, and the rate, expected end and obstacles of repair.")
     int status() throws AdminFailure {
         Map<String, List<String>> tables = new LinkedHashMap<>();
         tables.put("exposure", List.of("spare", "missing", "volumes"));

@@ -14,7 +14,6 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "replication",
         description = "The replication of buckets to other buckets, clusters and S3 stores.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class ReplicationCommand extends Noun {
     private static final String DESTINATION = "REMOTE/BUCKET, or a bucket of this cluster.";
@@ -27,8 +26,7 @@ final class ReplicationCommand extends Noun {
 
     @Command(
             name = "start",
-            description = "Replicate all versions and changes of a bucket. Both buckets need versioning.",
-            mixinStandardHelpOptions = true)
+            description = "Replicate all versions and changes of a bucket. Both buckets need versioning.")
     int start(
             @Parameters(index = "0", paramLabel = "BUCKET") String bucket,
             @Parameters(index = "1", paramLabel = "DESTINATION", description = DESTINATION) String destination,
@@ -46,10 +44,7 @@ final class ReplicationCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "stop",
-            description = "End the replication to a destination, which keeps its replicas.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "stop", description = "End the replication to a destination, which keeps its replicas.")
     int stop(
             @Parameters(index = "0", paramLabel = "BUCKET") String bucket,
             @Parameters(index = "1", arity = "0..1", defaultValue = "", paramLabel = "DESTINATION", description = ONLY)
@@ -58,10 +53,7 @@ final class ReplicationCommand extends Noun {
         return send("POST", given("destination", destination), "buckets", bucket, "replication", "stop");
     }
 
-    @Command(
-            name = "status",
-            description = "Show the age of the oldest unsent change, and the versions that fail.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "status", description = "Show the age of the oldest unsent change, and the versions that fail.")
     int status(@Parameters(paramLabel = "BUCKET", arity = "0..1", defaultValue = "") String bucket)
             throws AdminFailure {
         try (AdminClient client = admin.client()) {
@@ -91,8 +83,7 @@ final class ReplicationCommand extends Noun {
 
     @Command(
             name = "resync",
-            description = "Send every version that the destination lacks, replicas included, as after its loss.",
-            mixinStandardHelpOptions = true)
+            description = "Send every version that the destination lacks, replicas included, as after its loss.")
     int resync(
             @Parameters(index = "0", paramLabel = "BUCKET") String bucket,
             @Parameters(index = "1", arity = "0..1", defaultValue = "", paramLabel = "DESTINATION", description = ONLY)
@@ -108,8 +99,7 @@ final class ReplicationCommand extends Noun {
 
     @Command(
             name = "verify",
-            description = "Compare every version with the destination, and fail unless all are equal.",
-            mixinStandardHelpOptions = true)
+            description = "Compare every version with the destination, and fail unless all are equal.")
     int verify(
             @Parameters(index = "0", paramLabel = "BUCKET") String bucket,
             @Parameters(index = "1", arity = "0..1", defaultValue = "", paramLabel = "DESTINATION", description = ONLY)

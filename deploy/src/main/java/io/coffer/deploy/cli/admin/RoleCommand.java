@@ -11,10 +11,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "role",
         description = "Roles, which grant rights for the duration of a session.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class RoleCommand extends Noun {
-    @Command(name = "create", description = "Create a role.", mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create a role.")
     int create(
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "FILE", description = "Its trust policy; - for standard input.") String file,
@@ -28,7 +27,7 @@ final class RoleCommand extends Noun {
                 account.path("roles"));
     }
 
-    @Command(name = "trust", description = "Replace the trust policy of a role.", mixinStandardHelpOptions = true)
+    @Command(name = "trust", description = "Replace the trust policy of a role.")
     int trust(
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "FILE", description = "The document; - for standard input.") String file,
@@ -40,7 +39,7 @@ final class RoleCommand extends Noun {
                 account.path("roles", name, "trust-policy"));
     }
 
-    @Command(name = "list", description = "List roles.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List roles.")
     int list(@Mixin AccountOption account, @Mixin PrefixOption prefix) throws AdminFailure {
         return listPages(
                 prefix.and(Map.of()),
@@ -48,20 +47,17 @@ final class RoleCommand extends Noun {
                 account.path("roles"));
     }
 
-    @Command(name = "show", description = "Show a role and its policies.", mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show a role and its policies.")
     int show(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
         return get(account.path("roles", name));
     }
 
-    @Command(
-            name = "revoke-sessions",
-            description = "Revoke all current sessions of a role.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "revoke-sessions", description = "Revoke all current sessions of a role.")
     int revokeSessions(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
         return tell("POST", account.path("roles", name, "revoke-sessions"));
     }
 
-    @Command(name = "delete", description = "Delete a role, which ends its sessions.", mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Delete a role, which ends its sessions.")
     int delete(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
         return tell("DELETE", account.path("roles", name));
     }

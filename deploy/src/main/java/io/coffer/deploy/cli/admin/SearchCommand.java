@@ -14,7 +14,6 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "search",
         description = "Find objects by their metadata, and manage the search indexes of buckets.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class SearchCommand extends Noun {
     private static final List<String> COLUMNS = List.of("key", "sizeBytes", "modified", "tags", "metadata");
@@ -77,10 +76,7 @@ final class SearchCommand extends Noun {
         }
     }
 
-    @Command(
-            name = "find",
-            description = "List the current objects that meet all conditions.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "find", description = "List the current objects that meet all conditions.")
     int find(
             @Parameters(paramLabel = "BUCKET") String bucket,
             @Mixin Conditions conditions,
@@ -110,34 +106,24 @@ final class SearchCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "enable",
-            description = "Switch the search index of a bucket on. It is built in the background.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "enable", description = "Switch the search index of a bucket on. It is built in the background.")
     int enable(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure {
         return send("PUT", Map.of(), "buckets", bucket, INDEX);
     }
 
-    @Command(
-            name = "status",
-            description = "Show the state of the search index of a bucket.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "status", description = "Show the state of the search index of a bucket.")
     int status(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure {
         return get("buckets", bucket, INDEX);
     }
 
-    @Command(
-            name = "rebuild",
-            description = "Build the search index of a bucket again.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "rebuild", description = "Build the search index of a bucket again.")
     int rebuild(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure {
         return send("POST", Map.of(), "buckets", bucket, INDEX, "rebuild");
     }
 
     @Command(
             name = "disable",
-            description = "Switch the search index of a bucket off. Its rows are deleted in the background.",
-            mixinStandardHelpOptions = true)
+            description = "Switch the search index of a bucket off. Its rows are deleted in the background.")
     int disable(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure {
         return tell("DELETE", "buckets", bucket, INDEX);
     }

@@ -10,10 +10,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "ssh-key",
         description = "The public keys with which users log in to SFTP.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class SshKeyCommand extends Noun {
-    @Command(name = "add", description = "Give a user a public key.", mixinStandardHelpOptions = true)
+    @Command(name = "add", description = "Give a user a public key.")
     int add(
             @Parameters(paramLabel = "USER") String user,
             @Parameters(
@@ -28,7 +27,7 @@ final class SshKeyCommand extends Noun {
                 account.path("users", user, "ssh-keys"));
     }
 
-    @Command(name = "list", description = "List the keys of a user.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List the keys of a user.")
     int list(@Parameters(paramLabel = "USER") String user, @Mixin AccountOption account) throws AdminFailure {
         try (AdminClient client = admin.client()) {
             admin.print(
@@ -38,10 +37,7 @@ final class SshKeyCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "delete",
-            description = "Remove a key, which ends all sessions of its user.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Remove a key, which ends all sessions of its user.")
     int remove(
             @Parameters(paramLabel = "USER") String user,
             @Parameters(paramLabel = "ID", description = "The key's id, which 'ssh-key list' shows.") String id,

@@ -10,16 +10,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "tier",
         description = "Storage classes: protection policies and remote tiers to which objects can move.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class StorageClassCommand extends Noun {
 
     private static final String TIERS = "tiers";
 
-    @Command(
-            name = "add",
-            description = "Define a storage class by a protection policy or by a place at a remote.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "add", description = "Define a storage class by a protection policy or by a place at a remote.")
     int add(
             @Parameters(paramLabel = "CLASS", description = "Such as COLD or GLACIER.") String name,
             @Option(
@@ -54,7 +50,7 @@ final class StorageClassCommand extends Noun {
         return send("PUT", members, TIERS, name);
     }
 
-    @Command(name = "list", description = "List the storage classes.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List the storage classes.")
     int list() throws AdminFailure {
         return list(
                 TIERS,
@@ -74,42 +70,31 @@ final class StorageClassCommand extends Noun {
                         "problem"));
     }
 
-    @Command(
-            name = "backlog",
-            description = "Count the moves and restores that are waiting.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "backlog", description = "Count the moves and restores that are waiting.")
     int backlog() throws AdminFailure {
         return get("tier-backlog");
     }
 
     @Command(
             name = "recall",
-            description = "Close a class, and move its objects back to the policies of their buckets.",
-            mixinStandardHelpOptions = true)
+            description = "Close a class, and move its objects back to the policies of their buckets.")
     int recall(@Parameters(paramLabel = "CLASS") String name) throws AdminFailure {
         return tell("POST", TIERS, name, "recall");
     }
 
-    @Command(
-            name = "resume",
-            description = "End a recall, and let the class take objects again.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "resume", description = "End a recall, and let the class take objects again.")
     int resume(@Parameters(paramLabel = "CLASS") String name) throws AdminFailure {
         return tell("POST", TIERS, name, "resume");
     }
 
     @Command(
             name = "take-over",
-            description = "Become the owner of a remote tier again after a restore of the metadata.",
-            mixinStandardHelpOptions = true)
+            description = "Become the owner of a remote tier again after a restore of the metadata.")
     int takeOver(@Parameters(paramLabel = "CLASS") String name) throws AdminFailure {
         return tell("POST", TIERS, name, "take-over");
     }
 
-    @Command(
-            name = "sweep",
-            description = "Search a remote tier for orphans, and for lost and archived objects, now.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "sweep", description = "Search a remote tier for orphans, and for lost and archived objects, now.")
     int sweep(
             @Parameters(paramLabel = "CLASS") String name,
             @Option(names = "--delete-held", description = "Delete the held objects too. This cannot be undone.")
@@ -118,10 +103,7 @@ final class StorageClassCommand extends Noun {
         return send("POST", Map.of("deleteHeld", deleteHeld), TIERS, name, "sweep");
     }
 
-    @Command(
-            name = "remove",
-            description = "Remove a recalled class as soon as it is empty.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "remove", description = "Remove a recalled class as soon as it is empty.")
     int remove(
             @Parameters(paramLabel = "CLASS") String name,
             @Option(names = "--force", description = "Delete nothing at the remote, which may be gone.") boolean force)

@@ -26,11 +26,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.json.JsonMapper;
 
 /** {@code coffer admin support}. */
-@Command(
-        name = "support",
-        description = "Information for troubleshooting.",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND")
+@Command(name = "support", description = "Information for troubleshooting.", synopsisSubcommandLabel = "COMMAND")
 final class SupportCommand extends Noun {
     private static final String README = "README.txt";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -41,8 +37,7 @@ final class SupportCommand extends Noun {
     @Command(
             name = "bundle",
             description =
-                    "Save the state of the cluster and the settings, logs, threads and metrics of its nodes in a ZIP file, without secrets.",
-            mixinStandardHelpOptions = true)
+                    "Save the state of the cluster and the settings, logs, threads and metrics of its nodes in a ZIP file, without secrets.")
     int bundle(
             @Parameters(
                             paramLabel = "FILE",

@@ -10,10 +10,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "tenant",
         description = "Tenants: sets of accounts with their own administrators.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class TenantCommand extends Noun {
-    @Command(name = "create", description = "Create a tenant.", mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create a tenant.")
     int create(
             @Parameters(paramLabel = "NAME") String name,
             @Option(names = "--description", paramLabel = "D", defaultValue = "", description = "A description.")
@@ -22,30 +21,27 @@ final class TenantCommand extends Noun {
         return send("POST", given("name", name, "description", description), "tenants");
     }
 
-    @Command(name = "list", description = "List tenants.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List tenants.")
     int list() throws AdminFailure {
         return listPages(Map.of(), List.of("name", "description", "enabled", "created"), "tenants");
     }
 
-    @Command(name = "show", description = "Show a tenant.", mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show a tenant.")
     int show(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
         return get("tenants", name);
     }
 
-    @Command(
-            name = "disable",
-            description = "Disable a tenant, so that all its keys are refused.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "disable", description = "Disable a tenant, so that all its keys are refused.")
     int disable(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
         return tell("POST", "tenants", name, "disable");
     }
 
-    @Command(name = "enable", description = "Enable a disabled tenant.", mixinStandardHelpOptions = true)
+    @Command(name = "enable", description = "Enable a disabled tenant.")
     int enable(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
         return tell("POST", "tenants", name, "enable");
     }
 
-    @Command(name = "delete", description = "Delete a tenant that has no accounts.", mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Delete a tenant that has no accounts.")
     int delete(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
         return tell("DELETE", "tenants", name);
     }

@@ -8,13 +8,9 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** {@code coffer admin token}. */
-@Command(
-        name = "token",
-        description = "Tokens with which nodes and hosts join.",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND")
+@Command(name = "token", description = "Tokens with which nodes and hosts join.", synopsisSubcommandLabel = "COMMAND")
 final class TokenCommand extends Noun {
-    @Command(name = "create", description = "Create a token. It is shown only once.", mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create a token. It is shown only once.")
     int create(
             @Option(
                             names = "--role",
@@ -47,7 +43,7 @@ final class TokenCommand extends Noun {
         return 0;
     }
 
-    @Command(name = "list", description = "List tokens, without their secrets.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List tokens, without their secrets.")
     int list() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             admin.print(client.list(Map.of(), "tokens"), List.of("id", "role", "state", "nodeId", "expires"));
@@ -55,7 +51,7 @@ final class TokenCommand extends Noun {
         return 0;
     }
 
-    @Command(name = "delete", description = "Revoke a token.", mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Revoke a token.")
     int delete(@Parameters(paramLabel = "ID") String id) throws AdminFailure {
         try (AdminClient client = admin.client()) {
             client.tell("DELETE", "tokens", id);

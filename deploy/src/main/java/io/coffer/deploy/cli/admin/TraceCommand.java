@@ -17,8 +17,7 @@ import tools.jackson.databind.JsonNode;
 /** {@code coffer admin trace}. Requests go to standard output, and notes about gaps to standard error. */
 @Command(
         name = "trace",
-        description = "Show the S3 requests of all gateways as they end. --json prints one object for each line.",
-        mixinStandardHelpOptions = true)
+        description = "Show the S3 requests of all gateways as they end. --json prints one object for each line.")
 final class TraceCommand implements Callable<Integer> {
     private static final Duration POLL = Duration.ofMillis(500);
 

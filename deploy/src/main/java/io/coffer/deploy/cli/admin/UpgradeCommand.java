@@ -18,7 +18,6 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "upgrade",
         description = "Upgrades of the cluster to another release.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class UpgradeCommand extends Noun {
     private static final Map<String, List<String>> TABLES = Map.of("nodes", List.of("node", "role", "state", "knows"));
@@ -32,8 +31,7 @@ final class UpgradeCommand extends Noun {
     @Command(
             name = "check",
             description =
-                    "List the obstacles to an upgrade to this release, and the changes that affect the store. The exit code is 1 if there is an obstacle.",
-            mixinStandardHelpOptions = true)
+                    "List the obstacles to an upgrade to this release, and the changes that affect the store. The exit code is 1 if there is an obstacle.")
     int check() throws AdminFailure {
         ObjectNode check;
         try (AdminClient client = admin.client()) {
@@ -90,8 +88,7 @@ final class UpgradeCommand extends Noun {
     @Command(
             name = "next",
             description =
-                    "Tell which hosts may be restarted now, and why the others may not. The exit code is 0 if one may, 3 if you have to wait, and 4 if the cluster has too few other hosts ever to spare one.",
-            mixinStandardHelpOptions = true)
+                    "Tell which hosts may be restarted now, and why the others may not. The exit code is 0 if one may, 3 if you have to wait, and 4 if the cluster has too few other hosts ever to spare one.")
     int next(
             @Parameters(
                             paramLabel = "HOST",
@@ -170,10 +167,7 @@ final class UpgradeCommand extends Noun {
         return verdicts.contains("NOW") ? 0 : verdicts.contains("WAIT") ? MUST_WAIT : CANNOT_BE_SPARED;
     }
 
-    @Command(
-            name = "status",
-            description = "Show the cluster version and the conditions for reaching the next one.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "status", description = "Show the cluster version and the conditions for reaching the next one.")
     int status() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             admin.print(client.get("upgrade"), TABLES);
@@ -184,8 +178,7 @@ final class UpgradeCommand extends Noun {
     @Command(
             name = "finish",
             description =
-                    "Raise the cluster version to the newest that all nodes support. A rollback is then impossible.",
-            mixinStandardHelpOptions = true)
+                    "Raise the cluster version to the newest that all nodes support. A rollback is then impossible.")
     int finish(
             @Option(
                             names = "--ignore-away",

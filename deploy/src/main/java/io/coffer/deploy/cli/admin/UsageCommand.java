@@ -17,8 +17,7 @@ import tools.jackson.databind.node.ArrayNode;
 /** {@code coffer admin usage}. */
 @Command(
         name = "usage",
-        description = "Show the present usage of each bucket, and the total. Its commands report on periods.",
-        mixinStandardHelpOptions = true)
+        description = "Show the present usage of each bucket, and the total. Its commands report on periods.")
 final class UsageCommand extends Noun {
     private static final List<String> FIGURES =
             List.of("storedBytes", "objects", "reads", "writes", "lists", "deletes", "bytesIn", "bytesOut");
@@ -73,10 +72,7 @@ final class UsageCommand extends Noun {
         return 0;
     }
 
-    @Command(
-            name = "report",
-            description = "Show the usage of each tenant, account or bucket in a period.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "report", description = "Show the usage of each tenant, account or bucket in a period.")
     int report(
             @Mixin PeriodOptions period,
             @Mixin ReportOptions options,
@@ -107,10 +103,7 @@ final class UsageCommand extends Noun {
         return options.csv ? export(query, "usage", "report.csv") : show(query, shown.columns, "report");
     }
 
-    @Command(
-            name = "series",
-            description = "Show the usage in each day or hour of a period.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "series", description = "Show the usage in each day or hour of a period.")
     int series(
             @Mixin PeriodOptions period,
             @Mixin ReportOptions options,
@@ -126,8 +119,7 @@ final class UsageCommand extends Noun {
 
     @Command(
             name = "statement",
-            description = "Show a month's charges for each tenant, and for each account without a tenant.",
-            mixinStandardHelpOptions = true)
+            description = "Show a month's charges for each tenant, and for each account without a tenant.")
     int statement(
             @Option(names = "--month", paramLabel = "MONTH", defaultValue = "this", description = PeriodOptions.MONTH)
                     String month,

@@ -8,13 +8,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code coffer admin user}. */
-@Command(
-        name = "user",
-        description = "The users of an account.",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND")
+@Command(name = "user", description = "The users of an account.", synopsisSubcommandLabel = "COMMAND")
 final class UserCommand extends Noun {
-    @Command(name = "create", description = "Create a user without any rights.", mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create a user without any rights.")
     int create(
             @Parameters(paramLabel = "NAME") String name,
             @Mixin AccountOption account,
@@ -24,7 +20,7 @@ final class UserCommand extends Noun {
         return send("POST", given("name", name, "description", description), account.path("users"));
     }
 
-    @Command(name = "list", description = "List users.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List users.")
     int list(
             @Mixin AccountOption account,
             @Mixin PrefixOption prefix,
@@ -36,7 +32,7 @@ final class UserCommand extends Noun {
                 account.path("users"));
     }
 
-    @Command(name = "search", description = "List the users of all accounts.", mixinStandardHelpOptions = true)
+    @Command(name = "search", description = "List the users of all accounts.")
     int search(
             @Mixin PrefixOption prefix,
             @Option(
@@ -52,25 +48,22 @@ final class UserCommand extends Noun {
         return listPages(parameters, List.of("name", "account", "tenant", "enabled", "operator"), "users");
     }
 
-    @Command(name = "show", description = "Show a user and its policies.", mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show a user and its policies.")
     int show(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
         return get(account.path("users", name));
     }
 
-    @Command(
-            name = "disable",
-            description = "Disable a user's keys, sessions and password.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "disable", description = "Disable a user's keys, sessions and password.")
     int disable(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
         return tell("POST", account.path("users", name, "disable"));
     }
 
-    @Command(name = "enable", description = "Enable a disabled user.", mixinStandardHelpOptions = true)
+    @Command(name = "enable", description = "Enable a disabled user.")
     int enable(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
         return tell("POST", account.path("users", name, "enable"));
     }
 
-    @Command(name = "delete", description = "Delete a user that has no keys.", mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Delete a user that has no keys.")
     int remove(
             @Parameters(paramLabel = "NAME") String name,
             @Mixin AccountOption account,
@@ -81,8 +74,7 @@ final class UserCommand extends Noun {
 
     @Command(
             name = "password",
-            description = "Set a user's password, which is read from the terminal or from standard input.",
-            mixinStandardHelpOptions = true)
+            description = "Set a user's password, which is read from the terminal or from standard input.")
     int password(
             @Parameters(paramLabel = "NAME") String name,
             @Mixin AccountOption account,
@@ -103,7 +95,7 @@ final class UserCommand extends Noun {
                 account.path("users", name, "password"));
     }
 
-    @Command(name = "operator", description = "Set or remove a user's operator role.", mixinStandardHelpOptions = true)
+    @Command(name = "operator", description = "Set or remove a user's operator role.")
     int operator(
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "ROLE", description = "full, operations, read-only, tenant-admin or none.")
@@ -115,8 +107,7 @@ final class UserCommand extends Noun {
 
     @Command(
             name = "rebind",
-            description = "After the LDAP directory was reloaded, bind users to the new entries that have their names.",
-            mixinStandardHelpOptions = true)
+            description = "After the LDAP directory was reloaded, bind users to the new entries that have their names.")
     int rebind(
             @Parameters(
                             paramLabel = "NAME",
@@ -132,10 +123,7 @@ final class UserCommand extends Noun {
         return send("POST", all ? Map.of("all", true) : Map.of("user", name), "directory", "rebind");
     }
 
-    @Command(
-            name = "revoke-sessions",
-            description = "Revoke all current sessions of a user.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "revoke-sessions", description = "Revoke all current sessions of a user.")
     int revokeSessions(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
         return tell("POST", account.path("users", name, "revoke-sessions"));
     }

@@ -12,13 +12,9 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "verification",
         description = "Run the checks of 'verify' in the background, on all gateways.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class VerificationCommand extends Noun {
-    @Command(
-            name = "start",
-            description = "Start a verification, which continues after restarts.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "start", description = "Start a verification, which continues after restarts.")
     int start(
             @Parameters(
                             arity = "0..1",
@@ -54,8 +50,7 @@ final class VerificationCommand extends Noun {
     @Command(
             name = "status",
             description =
-                    "Show the progress and the findings. The exit code is that of 'verify', and 1 until it is complete.",
-            mixinStandardHelpOptions = true)
+                    "Show the progress and the findings. The exit code is that of 'verify', and 1 until it is complete.")
     int status() throws AdminFailure {
         JsonNode status;
         try (AdminClient client = admin.client()) {
@@ -84,10 +79,7 @@ final class VerificationCommand extends Noun {
         return state.equals("DONE") ? summary.exitCode() : 1;
     }
 
-    @Command(
-            name = "cancel",
-            description = "Stop the verification and keep its findings.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "cancel", description = "Stop the verification and keep its findings.")
     int cancel() throws AdminFailure {
         return tell("DELETE", "verification");
     }

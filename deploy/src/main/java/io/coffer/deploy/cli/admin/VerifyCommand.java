@@ -22,7 +22,6 @@ import tools.jackson.databind.json.JsonMapper;
         name = "verify",
         description =
                 "Check metadata and data against each other, and list the objects that are not healthy. Deletes nothing.",
-        mixinStandardHelpOptions = true,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:Everything that was checked is healthy.",

@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** {@code coffer admin volume}. */
-@Command(name = "volume", description = "Volumes and the disks that hold them.", mixinStandardHelpOptions = true)
+@Command(name = "volume", description = "Volumes and the disks that hold them.")
 final class VolumeCommand extends ListingCommands.Listing {
     VolumeCommand() {
         super("volumes", List.of("volumeId", "epoch", "policy", "scheme", "state", "behind", "members"));
@@ -19,8 +19,7 @@ final class VolumeCommand extends ListingCommands.Listing {
     @Command(
             name = "lost",
             description =
-                    "List the volumes that are beyond repair and their objects, and close those volumes to new data.",
-            mixinStandardHelpOptions = true)
+                    "List the volumes that are beyond repair and their objects, and close those volumes to new data.")
     int lost() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             String after = "";
@@ -67,8 +66,7 @@ final class VolumeCommand extends ListingCommands.Listing {
     @Command(
             name = "give-up",
             description =
-                    "Give up volumes that are beyond repair, after their objects were listed. This cannot be undone.",
-            mixinStandardHelpOptions = true)
+                    "Give up volumes that are beyond repair, after their objects were listed. This cannot be undone.")
     int giveUp(
             @Parameters(
                             paramLabel = "VOLUME",

@@ -11,11 +11,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin website}. */
-@Command(
-        name = "website",
-        description = "Buckets that are served as websites.",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND")
+@Command(name = "website", description = "Buckets that are served as websites.", synopsisSubcommandLabel = "COMMAND")
 final class WebsiteCommand extends Noun {
     /** Further files are counted, and not shown. */
     private static final int MAX_SHOWN = 1000;
@@ -23,8 +19,7 @@ final class WebsiteCommand extends Noun {
     @Command(
             name = "check",
             description =
-                    "Show a site's addresses and any problems that block visitors. The exit code is 1 if there are any.",
-            mixinStandardHelpOptions = true)
+                    "Show a site's addresses and any problems that block visitors. The exit code is 1 if there are any.")
     int check(
             @Parameters(paramLabel = "BUCKET") String bucket,
             @Option(names = "--fix-types", description = "Set each object's content type from its file name.")

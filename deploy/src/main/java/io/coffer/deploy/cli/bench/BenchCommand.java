@@ -20,11 +20,7 @@ import picocli.CommandLine.TypeConversionException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** {@code coffer bench}: exits with 1 if nothing succeeded or the server gave something wrong for right. */
-@Command(
-        name = "bench",
-        description = "Benchmark an S3 endpoint.",
-        mixinStandardHelpOptions = true,
-        sortOptions = false)
+@Command(name = "bench", description = "Benchmark an S3 endpoint.", sortOptions = false)
 public final class BenchCommand implements Callable<Integer> {
     private static final int MAX_BATCH = 1000;
 

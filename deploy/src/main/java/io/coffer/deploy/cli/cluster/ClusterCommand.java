@@ -36,7 +36,6 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "cluster",
         description = "Run a cluster of separate processes on this host, for trials and tests.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 public final class ClusterCommand implements Callable<Integer> {
     private static final int DONE = 0;
@@ -69,10 +68,7 @@ public final class ClusterCommand implements Callable<Integer> {
         throw new ParameterException(spec.commandLine(), "Missing required command");
     }
 
-    @Command(
-            name = "start",
-            description = "Start the cluster, creating it if necessary, and wait until it is ready.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "start", description = "Start the cluster, creating it if necessary, and wait until it is ready.")
     int start(
             @Option(
                             names = "--nodes",
@@ -194,28 +190,22 @@ public final class ClusterCommand implements Callable<Integer> {
         }
     }
 
-    @Command(
-            name = "status",
-            description = "Show each process's name, role, address, pid and state.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "status", description = "Show each process's name, role, address, pid and state.")
     int status() {
         return with(LocalCluster::look, cluster -> print(cluster.status()));
     }
 
-    @Command(name = "stop", description = "Stop every process gracefully.", mixinStandardHelpOptions = true)
+    @Command(name = "stop", description = "Stop every process gracefully.")
     int stop() {
         return silently(LocalCluster::stop);
     }
 
-    @Command(name = "kill", description = "Kill a process, as a crash would.", mixinStandardHelpOptions = true)
+    @Command(name = "kill", description = "Kill a process, as a crash would.")
     int kill(@Parameters(paramLabel = "NODE") String node) {
         return silently(cluster -> cluster.kill(node));
     }
 
-    @Command(
-            name = "restart",
-            description = "Restart or start a process, and wait until it is ready.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "restart", description = "Restart or start a process, and wait until it is ready.")
     int restart(@Parameters(paramLabel = "NODE") String node) {
         return silently(cluster -> {
             progress.show("Waiting for " + node);
@@ -223,10 +213,7 @@ public final class ClusterCommand implements Callable<Integer> {
         });
     }
 
-    @Command(
-            name = "add",
-            description = "Add a process to the running cluster, and wait until it is ready.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "add", description = "Add a process to the running cluster, and wait until it is ready.")
     int add(@Parameters(paramLabel = "ROLE", description = "metaserver, dataserver or gateway.") Node.Role role) {
         return with(cluster -> {
             progress.show("Waiting for the new process");
@@ -239,8 +226,7 @@ public final class ClusterCommand implements Callable<Integer> {
 
     @Command(
             name = "remove",
-            description = "Move a process's data to others, and remove it from the cluster permanently.",
-            mixinStandardHelpOptions = true)
+            description = "Move a process's data to others, and remove it from the cluster permanently.")
     int remove(@Parameters(paramLabel = "NODE") String node) {
         return silently(cluster -> {
             progress.show("Moving the data of " + node + " to other processes");
@@ -250,10 +236,7 @@ public final class ClusterCommand implements Callable<Integer> {
         });
     }
 
-    @Command(
-            name = "restore",
-            description = "Restore lost metadata from a backup, and start the cluster.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "restore", description = "Restore lost metadata from a backup, and start the cluster.")
     int restore(@Mixin RestoreOptions from) {
         return with(cluster -> {
             try (RestoreSource backup = from.open(out(), progress::show)) {

@@ -38,10 +38,7 @@ import picocli.CommandLine.Option;
  * founds a second cluster, even while all other pods are down. The id is also part of the nodes' names, because the nodes of a lost volume keep
  * theirs until an operator removes them.
  */
-@Command(
-        name = "pod",
-        description = "Prepare a pod of the Helm chart, which runs this command itself.",
-        mixinStandardHelpOptions = true)
+@Command(name = "pod", description = "Prepare a pod of the Helm chart, which runs this command itself.")
 public final class PodCommand implements Callable<Integer> {
     private static final String ACCESS_KEY = "access-key";
     private static final String SECRET_KEY = "secret-key";

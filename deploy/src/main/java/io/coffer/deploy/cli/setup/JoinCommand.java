@@ -27,8 +27,7 @@ import picocli.CommandLine.Parameters;
 /** {@code coffer join}. The host token stays in memory: only the one-time token that it is exchanged for is written to a file. */
 @Command(
         name = "join",
-        description = "Check this host against a cluster, choose its roles, and add it to that cluster.",
-        mixinStandardHelpOptions = true)
+        description = "Check this host against a cluster, choose its roles, and add it to that cluster.")
 public final class JoinCommand extends HostCommand {
     private static final String VARIABLE = "COFFER_JOIN_LINE";
     private static final int MAX_LINE_BYTES = 4096;

@@ -22,8 +22,7 @@ import picocli.CommandLine.Option;
 /** {@code coffer setup}. */
 @Command(
         name = "setup",
-        description = "Check this host, found a cluster on it, and print the line with which further hosts join.",
-        mixinStandardHelpOptions = true)
+        description = "Check this host, found a cluster on it, and print the line with which further hosts join.")
 public final class SetupCommand extends HostCommand {
     private static final int DEFAULT_HOSTS = 3;
     private static final int MAX_HOSTS = 500;

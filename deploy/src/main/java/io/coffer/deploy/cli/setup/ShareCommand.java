@@ -36,7 +36,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "share",
         description = "Share buckets by SMB and NFS from this host. It needs root.",
-        mixinStandardHelpOptions = true,
         subcommands = {
             ShareCommand.Add.class,
             ShareCommand.Remove.class,
@@ -134,8 +133,7 @@ public final class ShareCommand implements Callable<Integer> {
     @Command(
             name = "add",
             description =
-                    "Check and add a share, and restart the service. Its key comes from COFFER_ACCESS_KEY and COFFER_SECRET_KEY, or from the files that these variables name with the suffix _FILE.",
-            mixinStandardHelpOptions = true)
+                    "Check and add a share, and restart the service. Its key comes from COFFER_ACCESS_KEY and COFFER_SECRET_KEY, or from the files that these variables name with the suffix _FILE.")
     static final class Add extends Reporting {
         @Parameters(paramLabel = "NAME", description = "The name of the share.")
         private String name = "";
@@ -213,10 +211,7 @@ public final class ShareCommand implements Callable<Integer> {
         }
     }
 
-    @Command(
-            name = "remove",
-            description = "Remove a share, and restart the service. The bucket stays as it is.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "remove", description = "Remove a share, and restart the service. The bucket stays as it is.")
     static final class Remove extends Reporting {
         @Parameters(paramLabel = "NAME", description = "The name of the share.")
         private String name = "";
@@ -229,10 +224,7 @@ public final class ShareCommand implements Callable<Integer> {
         }
     }
 
-    @Command(
-            name = "check",
-            description = "List the shares, and check their keys, their users and the servers.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "check", description = "List the shares, and check their keys, their users and the servers.")
     static final class Check extends Reporting {
         @Option(names = "--state", paramLabel = "DIRECTORY", description = STATE_HELP)
         private Path state = Path.of(STATE);
@@ -244,10 +236,7 @@ public final class ShareCommand implements Callable<Integer> {
         }
     }
 
-    @Command(
-            name = "run",
-            description = "Serve all shares until told to stop. The service coffer-share runs this.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "run", description = "Serve all shares until told to stop. The service coffer-share runs this.")
     static final class Run extends Step {
         private static final int MAX_GRACE_SECONDS = 180;
         private static final String METRICS = "COFFER_SHARE_METRICS";
