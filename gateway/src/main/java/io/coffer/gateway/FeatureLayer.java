@@ -179,7 +179,7 @@ final class FeatureLayer {
         store.objects.adoptThrough(new FallThrough(site, adoptions));
         events = new BucketEvents(new BucketEvents.Parts(
                 metadata,
-                store.maps,
+                logs,
                 store.bucketService,
                 store.documents,
                 access.work,
@@ -196,7 +196,7 @@ final class FeatureLayer {
                 access.accounts,
                 parts.sealer(),
                 access.profiles,
-                new ReplicatedObjects(replications, new ChangeLogs(metadata, store.maps, store.bucketService)),
+                new ReplicatedObjects(replications, logs),
                 clock,
                 parts.secrets()));
     }

@@ -12,11 +12,9 @@ import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.feature.event.sender.EventTarget;
 import io.coffer.gateway.feature.event.sender.EventTargets;
 import io.coffer.gateway.feature.event.sender.TargetConnections;
-import io.coffer.gateway.store.change.ChangeDispatcher;
 import io.coffer.gateway.store.change.ChangeLogs;
 import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.gateway.store.metadata.BucketDocuments;
-import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketService;
@@ -25,7 +23,6 @@ import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.jspecify.annotations.Nullable;
 
 /** Wires the targets, the configurations and the delivery of events. Thread-safe. */
 public final class BucketEvents implements Measured {
@@ -40,11 +37,10 @@ public final class BucketEvents implements Measured {
     private final SetAsideEvents setAside;
     private final Shares shares;
     private final InstantSource clock;
-    private volatile @Nullable ChangeDispatcher dispatcher;
 
     public record Parts(
             MetadataService metadata,
-            ClusterMapCache maps,
+            ChangeLogs logs,
             BucketService buckets,
             BucketDocuments documents,
             WorkRights rights,
@@ -60,19 +56,12 @@ public final class BucketEvents implements Measured {
         clock = parts.clock();
         targets = new EventTargets(metadata, parts.sealer(), parts.secrets());
         connections = new TargetConnections(targets, parts.outbound(), clock);
-        logs = new ChangeLogs(metadata, parts.maps(), parts.buckets());
+        logs = parts.logs();
         rights = new EventRights(new Subscriptions(parts.buckets(), parts.documents()), parts.rights());
-        notifications =
-                new Notifications(metadata, parts.buckets(), parts.documents(), targets, connections, this::wake);
+        notifications = new Notifications(
+                metadata, parts.buckets(), parts.documents(), targets, connections, logs.dispatcher()::wake);
         watches = new Watches(metadata, parts.buckets(), logs, shares, parts.rights());
         setAside = new SetAsideEvents(metadata, logs, rights, connections, counts);
-    }
-
-    private void wake() {
-        ChangeDispatcher started = dispatcher;
-        if (started != null) {
-            started.wake();
-        }
     }
 
     public EventTargets targets() {
@@ -105,10 +94,8 @@ public final class BucketEvents implements Measured {
         ExecutorService threads = Executors.newThreadPerTaskExecutor(
                 Thread.ofVirtual().name("event-delivery").factory());
         DeliveryTurn.Parts parts = new DeliveryTurn.Parts(metadata, targets, rights, connections, counts, threads);
-        ChangeDispatcher started = new ChangeDispatcher(
-                JobKind.EVENT_DELIVERY, metadata, logs, new EventConsumers(parts, shares), share, self);
-        dispatcher = started;
-        AutoCloseable job = started.start(scheduler);
+        AutoCloseable job = logs.dispatcher()
+                .start(scheduler, JobKind.EVENT_DELIVERY, new EventConsumers(parts, shares), share, self);
         return () -> {
             try (connections) {
                 job.close();

@@ -60,7 +60,6 @@ public final class Replications implements Measured {
     private final Bandwidths bandwidths;
     private final Supplier<RandomGenerator> random;
     private final Map<String, Lanes> lanes = new ConcurrentHashMap<>();
-    private volatile @Nullable ChangeDispatcher dispatcher;
 
     /** Divides the bandwidth of a remote among the gateways. */
     @FunctionalInterface
@@ -295,7 +294,7 @@ public final class Replications implements Measured {
             return Subscriptions.replace(
                     before, one -> one.consumer().startsWith(ReplicationDestination.CONSUMER_PREFIX), subscriptions);
         });
-        wake();
+        logs.dispatcher().wake();
         return site.subscriptions().of(changed).lane();
     }
 
@@ -318,7 +317,7 @@ public final class Replications implements Measured {
                                             .subscription(one.lane());
                                 })
                                 .toList());
-        wake();
+        logs.dispatcher().wake();
     }
 
     /** The state of each destination of a bucket, including the old store of an adoption. */
@@ -382,23 +381,9 @@ public final class Replications implements Measured {
                 _ -> new Lanes(() -> bandwidths.of(remote, site.remotes().knownBandwidth(remote)), counts.bytes));
     }
 
-    private void wake() {
-        ChangeDispatcher started = dispatcher;
-        if (started != null) {
-            started.wake();
-        }
-    }
-
     public AutoCloseable start(Scheduler scheduler, NodeId self, GatewayShare.Source share) {
-        ChangeDispatcher started = new ChangeDispatcher(
-                JobKind.REPLICATION,
-                site.metadata(),
-                logs,
-                consumers((bucket, destination) -> Link.to(site, bucket, destination)),
-                share,
-                self);
-        dispatcher = started;
-        return started.start(scheduler);
+        ChangeDispatcher.Consumers consumers = consumers((bucket, destination) -> Link.to(site, bucket, destination));
+        return logs.dispatcher().start(scheduler, JobKind.REPLICATION, consumers, share, self);
     }
 
     ChangeDispatcher.Consumers consumers(ReplicationTurn.Links links) {

@@ -36,7 +36,7 @@ record IndexConsumers(Searches searches, ChangeLogs logs, LongAdder steps) imple
             return;
         }
         long end = System.nanoTime() + RENEW.toNanos();
-        while (turn.wanted().getAsBoolean() && System.nanoTime() - end < 0) {
+        do {
             long began = System.nanoTime();
             SearchIndexState state =
                     turn.metadata().submit(turn.group(), new UpdateSearchIndex(turn.bucket(), ROWS_PER_STEP));
@@ -47,7 +47,7 @@ record IndexConsumers(Searches searches, ChangeLogs logs, LongAdder steps) imple
             if (state.waiting() == 0) {
                 Thread.sleep(Duration.ofNanos(System.nanoTime() - began));
             }
-        }
+        } while (turn.wanted().getAsBoolean() && System.nanoTime() - end < 0);
     }
 
     private String stop(BucketId id) throws RequestException {

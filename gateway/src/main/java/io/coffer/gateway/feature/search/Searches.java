@@ -17,7 +17,6 @@ import io.coffer.gateway.access.work.WorkRights;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.error.WorkStop;
-import io.coffer.gateway.store.change.ChangeDispatcher;
 import io.coffer.gateway.store.change.ChangeLogs;
 import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.gateway.store.metadata.GatewayShare;
@@ -29,9 +28,7 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
-import org.jspecify.annotations.Nullable;
 
 /** Searches buckets for every protocol, and switches their indexes. The caller has allowed the sender to list the prefix of a search. Thread-safe. */
 public final class Searches implements Measured {
@@ -39,7 +36,6 @@ public final class Searches implements Measured {
     private static final int TOKEN_PADDING = 256;
 
     private final MetricSet metrics = new MetricSet();
-    private final MetadataService metadata;
     private final BucketSearch partitions;
     private final Subscriptions subscriptions;
     private final ChangeLogs logs;
@@ -52,7 +48,6 @@ public final class Searches implements Measured {
             "coffer.search.examined.objects", "Objects that searches have compared with their conditions");
     private final LongAdder steps =
             metrics.counter("coffer.search.index.steps", "Commands that have built, updated or removed a search index");
-    private volatile @Nullable ChangeDispatcher dispatcher;
 
     /**
      * A page of results, with only those attributes that the sender may read.
@@ -64,7 +59,6 @@ public final class Searches implements Measured {
 
     public Searches(
             MetadataService metadata, Subscriptions subscriptions, ChangeLogs logs, WorkRights rights, Sealer sealer) {
-        this.metadata = metadata;
         this.partitions = new BucketSearch(metadata);
         this.subscriptions = subscriptions;
         this.logs = logs;
@@ -150,7 +144,7 @@ public final class Searches implements Measured {
             return Subscriptions.replace(
                     before, Searches::isIndex, List.of(new Subscription(Subscription.SEARCH, definition, true, 0)));
         });
-        Optional.ofNullable(dispatcher).ifPresent(ChangeDispatcher::wake);
+        logs.dispatcher().wake();
     }
 
     /** A bucket without a change log gets none, unless a restore has left an index in its groups. */
@@ -167,10 +161,8 @@ public final class Searches implements Measured {
 
     /** Starts the job that keeps the indexes. Closing the result ends it. */
     public AutoCloseable start(Scheduler scheduler, NodeId self, GatewayShare.Source share) {
-        ChangeDispatcher started = new ChangeDispatcher(
-                JobKind.SEARCH_INDEX, metadata, logs, new IndexConsumers(this, logs, steps), share, self);
-        dispatcher = started;
-        return started.start(scheduler);
+        return logs.dispatcher()
+                .start(scheduler, JobKind.SEARCH_INDEX, new IndexConsumers(this, logs, steps), share, self);
     }
 
     @Override

@@ -32,11 +32,18 @@ public final class ChangeLogs {
     private final MetadataService metadata;
     private final ClusterMapCache maps;
     private final BucketService buckets;
+    private final ChangeDispatcher dispatcher;
 
     public ChangeLogs(MetadataService metadata, ClusterMapCache maps, BucketService buckets) {
         this.buckets = buckets;
         this.metadata = metadata;
         this.maps = maps;
+        this.dispatcher = new ChangeDispatcher(metadata, this);
+    }
+
+    /** The consumers of a process share it, so that each group is polled once. */
+    public ChangeDispatcher dispatcher() {
+        return dispatcher;
     }
 
     /** The bucket groups; none before the cluster's version has change logs. */

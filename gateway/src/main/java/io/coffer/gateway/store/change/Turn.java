@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
  * One gateway's access to the cursor of one consumer. A refusal means that the cursor is gone, or belongs to another gateway.
  *
  * @param holder the name of the gateway in leases
- * @param wanted whether the gateway should go on with the work
+ * @param wanted whether the gateway should go on with the work. Ask it after some progress, because the question ends an earlier failure of the job
  */
 public record Turn(
         MetadataService metadata,

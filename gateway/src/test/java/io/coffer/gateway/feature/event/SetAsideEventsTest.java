@@ -23,6 +23,7 @@ import io.coffer.gateway.feature.event.sender.EventTarget;
 import io.coffer.gateway.feature.event.sender.TargetConnections;
 import io.coffer.gateway.feature.event.sender.TargetId;
 import io.coffer.gateway.feature.event.sender.TargetSecrets;
+import io.coffer.gateway.store.change.ChangeLogs;
 import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.gateway.store.change.Turn;
 import io.coffer.gateway.store.metadata.BucketCache;
@@ -78,7 +79,7 @@ class SetAsideEventsTest {
     };
     private final BucketEvents events = new BucketEvents(new BucketEvents.Parts(
             metadata,
-            new ClusterMapCache(metadata, clock),
+            new ChangeLogs(metadata, new ClusterMapCache(metadata, clock), buckets),
             buckets,
             documents,
             rights,

@@ -29,6 +29,7 @@ import io.coffer.gateway.feature.event.sender.EventTarget;
 import io.coffer.gateway.feature.event.sender.TargetConnections;
 import io.coffer.gateway.feature.event.sender.TargetId;
 import io.coffer.gateway.feature.event.sender.TargetSecrets;
+import io.coffer.gateway.store.change.ChangeLogs;
 import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.gateway.store.change.Turn;
 import io.coffer.gateway.store.metadata.BucketCache;
@@ -80,7 +81,7 @@ class SplitEventsTest {
     private final BucketDocuments documents = new BucketDocuments(metadata, cache);
     private final BucketEvents events = new BucketEvents(new BucketEvents.Parts(
             metadata,
-            new ClusterMapCache(metadata, clock),
+            new ChangeLogs(metadata, new ClusterMapCache(metadata, clock), buckets),
             buckets,
             documents,
             (_, _, _) -> {},

@@ -311,7 +311,7 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
     }
 
     public AutoCloseable start(Scheduler scheduler, NodeId self, GatewayShare.Source share) {
-        return new ChangeDispatcher(JobKind.ADOPTION, site.metadata(), logs, this, share, self).start(scheduler);
+        return logs.dispatcher().start(scheduler, JobKind.ADOPTION, this, share, self);
     }
 
     @Override

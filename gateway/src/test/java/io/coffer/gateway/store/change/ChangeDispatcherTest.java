@@ -1,0 +1,240 @@
+package io.coffer.gateway.store.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.JobStatus;
+import io.coffer.common.job.JobStatus.State;
+import io.coffer.common.job.JobStore;
+import io.coffer.common.job.Scheduler;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.change.ChangeLogsReply;
+import io.coffer.common.metadata.change.ChangeQuery;
+import io.coffer.common.metadata.change.Subscription;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.time.Ticker;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.BucketCache;
+import io.coffer.gateway.store.metadata.BucketDocuments;
+import io.coffer.gateway.store.metadata.ClusterMapCache;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BucketService;
+import io.coffer.metaserver.memory.MemoryMetadata;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class ChangeDispatcherTest {
+    private static final NodeId SELF = new NodeId(new UUID(1, 2));
+
+    private final InstantSource clock = InstantSource.system();
+    private final MemoryMetadata groups = new MemoryMetadata(clock::millis);
+    private final MetadataService metadata = new MetadataService(groups, clock, Random::new, Duration.ofMinutes(1));
+    private final BucketCache cache = new BucketCache(metadata, clock);
+    private final BucketService buckets = new BucketService(metadata, cache);
+    private final Subscriptions subscriptions = new Subscriptions(buckets, new BucketDocuments(metadata, cache));
+    private final ChangeLogs logs = new ChangeLogs(metadata, new ClusterMapCache(metadata, clock), buckets);
+    private final Scheduler scheduler = new Scheduler(Ticker.SYSTEM, clock::millis);
+    private final List<AutoCloseable> started = new ArrayList<>();
+    private final Consumer events = new Consumer(JobKind.EVENT_DELIVERY);
+    private final Consumer replication = new Consumer(JobKind.REPLICATION);
+    private volatile boolean isOwn = true;
+    private long startedNanos;
+
+    @FunctionalInterface
+    private interface Work {
+        void run(Turn turn) throws Exception;
+    }
+
+    /** Its cursor stays due until its work acknowledges the change. */
+    private final class Consumer implements ChangeDispatcher.Consumers {
+        final JobKind kind;
+        final AtomicInteger turns = new AtomicInteger();
+        volatile Work work = _ -> {};
+
+        Consumer(JobKind kind) {
+            this.kind = kind;
+        }
+
+        Subscription subscription() {
+            return new Subscription(kind.label(), ByteBuffer.allocate(0));
+        }
+
+        @Override
+        public boolean includes(String consumer) {
+            return consumer.equals(kind.label());
+        }
+
+        @Override
+        public void takeTurn(Turn turn) throws Exception {
+            turns.incrementAndGet();
+            work.run(turn);
+        }
+
+        @Override
+        public long oldestMillis(GroupId group, BucketId bucket, ChangeLogsReply.Consumer consumer, long nowMillis) {
+            return Long.MAX_VALUE;
+        }
+
+        JobStatus status() {
+            return scheduler.statuses().stream()
+                    .filter(job -> job.kind() == kind)
+                    .findFirst()
+                    .orElseThrow();
+        }
+
+        void awaitState(State state) {
+            until(() -> status().state() == state);
+        }
+
+        void awaitTurns(int more) {
+            int wanted = turns.get() + more;
+            until(() -> turns.get() >= wanted);
+        }
+
+        void failWith(Exception failure) {
+            work = _ -> {
+                throw failure;
+            };
+        }
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().pollInterval(Duration.ofMillis(10)).until(condition);
+    }
+
+    @BeforeEach
+    void start() throws RequestException {
+        groups.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+        Bucket bucket = groups.given().bucket("secret-plans", new AccountId("111122223333"));
+        groups.tell(bucket.partitions().getFirst().group(), new RaiseGroupVersion(KnownVersions.RELEASE_0_3));
+        bucket = subscriptions.change(bucket, _ -> List.of(events.subscription(), replication.subscription()));
+        groups.given().object(bucket, "key", 1);
+        started.add(scheduler.connect(groups, SELF));
+        startedNanos = System.nanoTime();
+        for (Consumer one :
+                List.of(events, replication, new Consumer(JobKind.ADOPTION), new Consumer(JobKind.SEARCH_INDEX))) {
+            started.add(logs.dispatcher().start(scheduler, one.kind, one, () -> _ -> isOwn, SELF));
+        }
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        for (AutoCloseable one : started) {
+            one.close();
+        }
+        groups.close();
+    }
+
+    @Test
+    void theJobsShareThePollsOfAGroup() {
+        events.awaitTurns(8);
+        long polls = polls();
+
+        // A slower machine only raises the allowed number.
+        long allowed =
+                (System.nanoTime() - startedNanos) / Duration.ofMillis(50).toNanos() + 3;
+        assertThat(polls).isBetween(1L, allowed);
+        replication.awaitTurns(1);
+    }
+
+    private long polls() {
+        return groups.calls(ChangeQuery.ListChangeLogs.class).stream()
+                .filter(query -> query.dueMillis() != Long.MAX_VALUE)
+                .count();
+    }
+
+    @Test
+    void aPauseStopsOnlyItsOwnJob() throws Exception {
+        JobStore<RequestException> store = new JobStore<>(metadata);
+        store.setPaused(events.kind, true);
+        events.awaitState(State.PAUSED);
+        int turns = events.turns.get();
+
+        replication.awaitTurns(5);
+        // The last turn before the pause may begin late.
+        assertThat(events.turns.get()).isBetween(turns, turns + 1);
+
+        store.setPaused(events.kind, false);
+        events.awaitTurns(2);
+    }
+
+    @Test
+    void aFailedTurnFailsItsJobWithoutNamesUntilTheWorkSucceeds() {
+        events.failWith(new RefusedException(Refusal.NO_SPACE, "secret-plans"));
+        events.awaitState(State.FAILING);
+        assertThat(events.status().lastError())
+                .matches("the work on bucket number \\d+ in group \\d+ has failed with NO_SPACE");
+
+        events.failWith(new IllegalStateException("secret-plans"));
+        until(() -> events.status().lastError().endsWith("has failed with java.lang.IllegalStateException"));
+        assertThat(replication.status().lastError()).isEmpty();
+
+        events.work = _ -> {};
+        events.awaitState(State.IDLE);
+    }
+
+    @Test
+    void aLongTurnEndsTheFailureWithItsFirstProgress() {
+        events.failWith(new RequestException(RequestError.SERVICE_UNAVAILABLE));
+        events.awaitState(State.FAILING);
+
+        events.work = turn -> {
+            if (turn.wanted().getAsBoolean()) {
+                new CountDownLatch(1).await();
+            }
+        };
+        events.awaitState(State.IDLE);
+    }
+
+    @Test
+    void aFailureEndsWhenItsWorkIsGoneOrBelongsToAnotherGateway() throws RequestException {
+        for (Consumer one : List.of(events, replication)) {
+            one.failWith(new RefusedException(Refusal.NO_SPACE));
+            one.awaitState(State.FAILING);
+        }
+
+        subscriptions.change(groups.bucket("secret-plans"), _ -> List.of(replication.subscription()));
+        events.awaitState(State.IDLE);
+        assertThat(replication.status().state()).isEqualTo(State.FAILING);
+
+        isOwn = false;
+        replication.awaitState(State.IDLE);
+    }
+
+    @Test
+    void aLostCursorAFullShareAndADeadTargetAreNoFailures() {
+        for (Exception ordinary : List.of(
+                new RefusedException(Refusal.NO_SUCH_ENTITY),
+                new RefusedException(Refusal.STALE_EPOCH),
+                new RefusedException(Refusal.WRONG_PARTITION),
+                new RequestException(RequestError.SLOW_DOWN))) {
+            events.failWith(ordinary);
+            events.awaitTurns(3);
+        }
+        events.work = turn -> turn.advance(0, "the webhook does not answer");
+        events.awaitTurns(2);
+
+        assertThat(events.status().lastError()).isEmpty();
+    }
+}
