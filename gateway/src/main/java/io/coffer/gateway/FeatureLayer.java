@@ -1,6 +1,11 @@
 package io.coffer.gateway;
 
 import io.coffer.common.backup.job.BackupJobs;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.Scheduler;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.api.s3.operation.LifecycleDocument;
 import io.coffer.gateway.feature.accesslog.AccessLogs;
@@ -8,6 +13,7 @@ import io.coffer.gateway.feature.acme.Acme;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.branding.StoredBranding;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
+import io.coffer.gateway.feature.delivery.PurgeOrders;
 import io.coffer.gateway.feature.delivery.StoredObjects;
 import io.coffer.gateway.feature.delivery.StoredOwners;
 import io.coffer.gateway.feature.delivery.cache.ObjectCache;
@@ -18,6 +24,7 @@ import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.health.HardwareInventory;
 import io.coffer.gateway.feature.health.PublicMetrics;
 import io.coffer.gateway.feature.history.History;
+import io.coffer.gateway.feature.history.Sample;
 import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.inventory.Inventories;
 import io.coffer.gateway.feature.quota.QuotaSurvey;
@@ -35,14 +42,22 @@ import io.coffer.gateway.feature.search.Searches;
 import io.coffer.gateway.feature.usage.StorageSampler;
 import io.coffer.gateway.feature.usage.TrafficRecorder;
 import io.coffer.gateway.feature.usage.UsageReports;
+import io.coffer.gateway.feature.usage.UsageRetention;
 import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.change.ChangeLogs;
 import io.coffer.gateway.store.change.Subscriptions;
+import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
 
-/** Wires the layer {@code feature}: capabilities with state or background work of their own. */
-final class FeatureLayer {
+/**
+ * Wires the layer {@code feature}: capabilities with state or background work of their own. The constructor makes each feature, and names its
+ * metrics and its background work beside it.
+ */
+final class FeatureLayer implements Measured {
     final KeyRewraps rewraps;
     final AccessLogs accessLogs;
     final Inventories inventories;
@@ -58,7 +73,6 @@ final class FeatureLayer {
     final BackupJobs backups;
     final History history;
     final TrafficRecorder usage;
-    final StorageSampler storageSampler;
     final UsageReports usageReports;
     final Quotas quotas;
     final QuotaSurvey quotaSurvey;
@@ -71,6 +85,20 @@ final class FeatureLayer {
     final Pairs pairs;
     final Searches searches;
 
+    private final MetricSet metrics = new MetricSet();
+
+    /** Jobs that need no closing of their own. They are stopped together, so that their waits overlap. */
+    private final List<Function<JobContext, Job>> jobs = new ArrayList<>();
+
+    /** Background work with threads or connections of its own, which is closed before the jobs, in reverse order. */
+    private final List<Function<JobContext, AutoCloseable>> services = new ArrayList<>();
+
+    /** The parts that are closed or flushed when all jobs have stopped. */
+    private final List<AutoCloseable> afterJobs = new ArrayList<>();
+
+    /** The values that are known only when the background work starts. */
+    record JobContext(Scheduler scheduler, NodeId self, GatewayShare.Source share) {}
+
     FeatureLayer(Gateway.Settings settings, Gateway.Parts parts, StoreLayer store, AccessLayer access) {
         InstantSource clock = parts.clock();
         MetadataService metadata = store.metadata;
@@ -81,7 +109,13 @@ final class FeatureLayer {
                 clock,
                 parts.secrets(),
                 settings.encryption().rewrapRate()));
-        accessLogs = new AccessLogs(new AccessLogs.Parts(
+        // Without a root key nothing can be unwrapped, so other gateways do the rewraps.
+        if (store.keys.isOffered()) {
+            jobs.add(at -> rewraps.job(at.self()));
+        }
+
+        // Gateway.startJobs starts the access logs itself, because they are closed last.
+        accessLogs = measured(new AccessLogs(new AccessLogs.Parts(
                 metadata,
                 store.documents,
                 store.bucketService,
@@ -93,8 +127,8 @@ final class FeatureLayer {
                 access.encryption,
                 access.profiles,
                 clock,
-                parts.random()));
-        inventories = new Inventories(new Inventories.Parts(
+                parts.random())));
+        inventories = measured(new Inventories(new Inventories.Parts(
                 metadata,
                 store.maps,
                 store.documents,
@@ -107,20 +141,28 @@ final class FeatureLayer {
                 access.profiles,
                 bucket -> LifecycleDocument.find(store.documents, bucket),
                 clock,
-                parts.random()));
+                parts.random())));
+        services.add(at -> inventories.start(at.scheduler(), at.self(), at.share()));
+
         domains = new Domains(metadata, parts.sealer().sealer(), access.hosts, clock);
-        acme = new Acme(new Acme.Parts(
+        jobs.add(_ -> domains.watch().loadAndFollow());
+
+        acme = measured(new Acme(new Acme.Parts(
                 metadata,
                 store.maps,
                 parts.sealer().sealer(),
                 domains,
                 parts.outbound().configured(),
-                clock));
+                clock)));
         inspection = Inspection.of(parts.local(), parts.sealer().sealer());
+        // Gateway.startServingJobs starts the rate limits and the usage records, which a metaserver needs too.
         rateLimits = new RateLimits(metadata);
-        rateShares = new RateShares(rateLimits, inspection.peers(), Ticker.SYSTEM);
+        rateShares = measured(new RateShares(rateLimits, inspection.peers(), Ticker.SYSTEM));
         stored = new StoredObjects(store.objects, store.keys);
-        cache = new ObjectCache(stored, settings.cache(), clock, Ticker.SYSTEM);
+        cache = measured(new ObjectCache(stored, settings.cache(), clock, Ticker.SYSTEM));
+        jobs.add(_ -> new PurgeOrders(metadata).job(cache));
+        afterJobs.add(cache);
+
         deliveryAccess = new DeliveryAccess(new StoredOwners(access.blocks), store.keys, clock);
         verifier = new Verifier(
                 metadata,
@@ -130,14 +172,24 @@ final class FeatureLayer {
                 Ticker.SYSTEM,
                 parts.secrets(),
                 settings.patience().verification());
+        jobs.add(at -> verifier.background().job(at.share()));
+
         backups = new BackupJobs(parts.metadata(), parts.sealer().sealer(), clock, parts.secrets());
-        history = new History(metadata, store.maps, clock, parts.secrets());
-        usage = new TrafficRecorder(metadata, clock, parts.secrets().nextLong());
-        storageSampler = new StorageSampler(metadata, store.maps, store.protections.configured(), clock);
+        usage = measured(new TrafficRecorder(metadata, clock, parts.secrets().nextLong()));
+        StorageSampler storageSampler = new StorageSampler(metadata, store.maps, store.protections.configured(), clock);
+        jobs.add(at -> storageSampler.job(at.share()));
+        jobs.add(at -> new UsageRetention(metadata, at.share()).job());
+
         usageReports = new UsageReports(metadata, clock);
+        history = new History(metadata, store.maps, clock, parts.secrets());
+        jobs.add(_ -> history.job(() -> storageSampler.objects().orElse(Sample.Levels.UNKNOWN)));
+        afterJobs.add(history::finish);
+
         quotas = new Quotas(metadata, store.bucketService);
-        quotaSurvey = new QuotaSurvey(quotas);
-        health = new ClusterHealth(new ClusterHealth.Parts(
+        quotaSurvey = measured(new QuotaSurvey(quotas));
+        jobs.add(at -> quotaSurvey.job(at.share()));
+
+        health = measured(new ClusterHealth(new ClusterHealth.Parts(
                 metadata,
                 store::disksOf,
                 new HardwareInventory(metadata, parts.stores()),
@@ -152,8 +204,15 @@ final class FeatureLayer {
                         metadata,
                         parts.metrics(),
                         !settings.console().metricsFrom().isEmpty()),
-                clock));
-        alarmDelivery = new AlarmDelivery(parts.alarms(), health::latest, metadata, inspection.peers(), clock);
+                clock)));
+        jobs.add(_ -> health.job());
+        jobs.add(at -> health.certificates().job(at.self()));
+        jobs.add(_ -> health.hardware().job());
+
+        alarmDelivery =
+                measured(new AlarmDelivery(parts.alarms(), health::latest, metadata, inspection.peers(), clock));
+        alarmDelivery.job().ifPresent(job -> jobs.add(_ -> job));
+
         branding = new StoredBranding(metadata, clock);
         Site site = new Site(
                 metadata,
@@ -168,16 +227,22 @@ final class FeatureLayer {
                 store.tiers.classes(),
                 access.shares);
         ChangeLogs logs = new ChangeLogs(metadata, store.maps, store.bucketService);
-        replications = new Replications(site, logs, rateShares::ofBandwidth, parts.random());
-        searches = new Searches(
+        replications = measured(new Replications(site, logs, rateShares::ofBandwidth, parts.random()));
+        services.add(at -> replications.start(at.scheduler(), at.self(), at.share()));
+
+        searches = measured(new Searches(
                 metadata,
                 site.subscriptions(),
                 logs,
                 access.work,
-                parts.sealer().sealer());
+                parts.sealer().sealer()));
+        services.add(at -> searches.start(at.scheduler(), at.self(), at.share()));
+
         adoptions = new Adoptions(replications, logs);
+        services.add(at -> adoptions.start(at.scheduler(), at.self(), at.share()));
+
         store.objects.adoptThrough(new FallThrough(site, adoptions));
-        events = new BucketEvents(new BucketEvents.Parts(
+        events = measured(new BucketEvents(new BucketEvents.Parts(
                 metadata,
                 logs,
                 store.bucketService,
@@ -187,8 +252,10 @@ final class FeatureLayer {
                 parts.outbound(),
                 access.shares,
                 clock,
-                parts.secrets()));
-        pairs = new Pairs(new Pairs.Parts(
+                parts.secrets())));
+        services.add(at -> events.start(at.scheduler(), at.self(), at.share()));
+
+        pairs = measured(new Pairs(new Pairs.Parts(
                 metadata,
                 store.bucketService,
                 store.keys,
@@ -198,6 +265,37 @@ final class FeatureLayer {
                 access.profiles,
                 new ReplicatedObjects(replications, logs),
                 clock,
-                parts.secrets()));
+                parts.secrets())));
+        jobs.add(at -> pairs.job(at.share()));
+    }
+
+    private <T extends Measured> T measured(T feature) {
+        metrics.include(feature);
+        return feature;
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return metrics;
+    }
+
+    List<Job> jobs(JobContext at) {
+        return jobs.stream().map(job -> job.apply(at)).toList();
+    }
+
+    AutoCloseable startServices(JobContext at) {
+        List<AutoCloseable> started =
+                services.stream().map(service -> service.apply(at)).toList();
+        return () -> close(started.reversed());
+    }
+
+    void closeAfterJobs() throws Exception {
+        close(afterJobs);
+    }
+
+    private static void close(List<AutoCloseable> parts) throws Exception {
+        for (AutoCloseable part : parts) {
+            part.close();
+        }
     }
 }

@@ -36,13 +36,10 @@ import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.acme.Acme;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
-import io.coffer.gateway.feature.delivery.PurgeOrders;
 import io.coffer.gateway.feature.delivery.cache.CacheSettings;
 import io.coffer.gateway.feature.domain.DomainWatch;
 import io.coffer.gateway.feature.health.CertificateInventory;
-import io.coffer.gateway.feature.history.Sample;
 import io.coffer.gateway.feature.inspect.Inspection;
-import io.coffer.gateway.feature.usage.UsageRetention;
 import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.extent.RepairRequests;
 import io.coffer.gateway.store.extent.StandInRounds;
@@ -164,19 +161,7 @@ public final class Gateway implements Measured {
                         store.tiers,
                         store.rootKeys,
                         access.shares,
-                        features.accessLogs,
-                        features.inventories,
-                        features.acme,
-                        features.rateShares,
-                        features.cache,
-                        features.health,
-                        features.alarmDelivery,
-                        features.usage,
-                        features.quotaSurvey,
-                        features.events,
-                        features.replications,
-                        features.pairs,
-                        features.searches,
+                        features,
                         access.cloud,
                         api.swift,
                         api.s3)
@@ -283,49 +268,26 @@ public final class Gateway implements Measured {
      */
     public AutoCloseable startJobs(Scheduler scheduler, NodeId self, FileSystem home, Duration packAfter) {
         GatewayShare.Source share = () -> GatewayShare.of(store.maps.get(), self);
+        FeatureLayer.JobContext context = new FeatureLayer.JobContext(scheduler, self, share);
         List<Job> jobs = new ArrayList<>(access.identities.jobs());
-        jobs.add(features.domains.watch().loadAndFollow());
+        access.federation.job(share).ifPresent(jobs::add);
         jobs.add(store.rootKeys.job());
         jobs.addAll(store.rewrites.jobs(share, packAfter));
-        jobs.add(new PurgeOrders(store.metadata).job(features.cache));
-        jobs.addAll(List.of(features.storageSampler.job(share), new UsageRetention(store.metadata, share).job()));
-        jobs.addAll(List.of(
-                features.health.job(),
-                certificates().job(self),
-                features.history.job(() -> features.storageSampler.objects().orElse(Sample.Levels.UNKNOWN))));
-        jobs.add(features.health.hardware().job());
-        features.alarmDelivery.job().ifPresent(jobs::add);
-        jobs.add(features.quotaSurvey.job(share));
-        jobs.add(features.pairs.job(share));
-        jobs.add(features.verifier.background().job(share));
-        access.federation.job(share).ifPresent(jobs::add);
-        // Without a root key nothing can be unwrapped, so other gateways do the rewraps.
-        if (store.keys.isOffered()) {
-            jobs.add(features.rewraps.job(self));
-        }
+        jobs.addAll(features.jobs(context));
         AutoCloseable logs = features.accessLogs.start(scheduler, home, share);
-        AutoCloseable inventories = features.inventories.start(scheduler, self, share);
         Scheduler.Running coding = StandInRounds.start(scheduler, share, store.metadata, store.maps, store.coder);
         AutoCloseable serving = startServingJobs(scheduler, Node.Role.GATEWAY);
-        AutoCloseable events = features.events.start(scheduler, self, share);
-        AutoCloseable replication = features.replications.start(scheduler, self, share);
-        AutoCloseable adoption = features.adoptions.start(scheduler, self, share);
-        AutoCloseable indexing = features.searches.start(scheduler, self, share);
+        AutoCloseable services = features.startServices(context);
         Scheduler.Running others = scheduler.start(jobs);
         return () -> {
             try (logs) {
-                events.close();
-                replication.close();
-                adoption.close();
-                indexing.close();
-                inventories.close();
+                services.close();
                 coding.close();
                 store.rewriting.shutdownNow();
                 others.close();
-                features.cache.close();
-                store.remotes.close();
                 serving.close();
-                features.history.finish();
+                features.closeAfterJobs();
+                store.remotes.close();
             }
         };
     }

@@ -101,7 +101,7 @@ abstract class AdminFixture {
     final CrashableFileSystem auditDisk = new CrashableFileSystem();
     final FileSink auditFiles = new FileSink(auditDisk, 1 << 20, 2);
 
-    private final Gateway gateway = new Gateway(
+    final Gateway gateway = new Gateway(
             new Gateway.Settings(
                     S3Settings.DEFAULT.withBaseDomains(List.of("s3.example.com")),
                     AuthSettings.DEFAULT.withRegions(List.of("eu-central-1")),
