@@ -21,7 +21,6 @@ import io.coffer.gateway.api.admin.remote.AdoptionRoutes;
 import io.coffer.gateway.api.admin.remote.DestinationRoutes;
 import io.coffer.gateway.api.admin.remote.RemoteRoutes;
 import io.coffer.gateway.api.admin.remote.ReplicationRoutes;
-import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.DeliveryParts;
@@ -37,7 +36,6 @@ import io.coffer.gateway.api.admin.usage.UsageRoutes;
 import io.coffer.gateway.feature.delivery.PublicAddresses;
 import java.util.ArrayList;
 import java.util.List;
-import tools.jackson.databind.JsonNode;
 
 /** Lists the admin routes under {@code /v1}, and gives those of each subject the features that they need. */
 final class AdminRoutes {
@@ -105,9 +103,7 @@ final class AdminRoutes {
         routes.addAll(PriceRoutes.of(admin));
         routes.addAll(StatementRoutes.of(admin, reach, features.usageReports));
         routes.addAll(DeliveryRoutes.of(admin, callers, store.objects, access.addresses, features.domains, delivery));
-        routes.add(Route.route(
-                        "GetOpenApi", "GET openapi.json", Access.UNSIGNED, "Returns the OpenAPI document of this API.")
-                .answers(JsonNode.class, _ -> OpenApi.of(routes, settings.version())));
+        routes.add(OpenApi.route(routes, settings.version()));
         return routes;
     }
 }

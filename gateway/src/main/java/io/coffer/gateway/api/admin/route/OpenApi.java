@@ -2,6 +2,7 @@ package io.coffer.gateway.api.admin.route;
 
 import java.util.List;
 import java.util.Locale;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -12,6 +13,13 @@ public final class OpenApi {
     private final Schemas schemas = new Schemas();
 
     private OpenApi() {}
+
+    /** Returns the route that serves the document. It reads the list at each request, so it may be added to that list. */
+    public static Route route(List<Route> all, String version) {
+        return Route.route(
+                        "GetOpenApi", "GET openapi.json", Access.UNSIGNED, "Returns the OpenAPI document of this API.")
+                .answers(JsonNode.class, _ -> of(all, version));
+    }
 
     /** @param version of this release */
     public static ObjectNode of(List<Route> routes, String version) {
