@@ -19,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param <X> the exception for a failed call
  */
 public final class NamedValue<T, X extends Exception> {
-    /** How often a change is tried while other writers keep changing the value. */
-    public static final int MAX_ATTEMPTS = 32;
-
     private final SystemGroupCalls<X> group;
     private final String name;
     private final T missing;
@@ -110,7 +107,7 @@ public final class NamedValue<T, X extends Exception> {
 
     private <E extends Exception> Stored<T> apply(Change<T, E, X> change, boolean alwaysWrite)
             throws E, RefusedException, X {
-        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+        return group.<Stored<T>, E>compareAndSet(() -> {
             Stored<T> current = read();
             T next = change.apply(current.value());
             if (!alwaysWrite && next.equals(current.value())) {
@@ -119,8 +116,8 @@ public final class NamedValue<T, X extends Exception> {
             if (replace(current.revision(), next)) {
                 return new Stored<>(current.revision() + 1, next);
             }
-        }
-        throw new RefusedException(Refusal.STALE_EPOCH, name + " keeps changing");
+            throw new RefusedException(Refusal.STALE_EPOCH, name + " keeps changing");
+        });
     }
 
     /** Writes a value in place of this revision. Returns false if another revision is stored. */

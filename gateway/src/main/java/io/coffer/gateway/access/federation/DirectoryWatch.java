@@ -4,12 +4,13 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Entities;
-import io.coffer.gateway.access.identity.Page;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.audit.Series;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.Page;
+import io.coffer.gateway.store.metadata.Pages;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -140,16 +141,11 @@ final class DirectoryWatch {
     List<User> rebindAll(Caller caller, AccountId account) throws IOException, RequestException {
         List<User> bound = new ArrayList<>();
         try (Directory directory = opener.open()) {
-            String after = "";
-            do {
-                Page<User> page = entities.list(User.class, account, after, PAGE);
-                for (User user : page.items()) {
-                    if (isWatched(user)) {
-                        rebind(caller, directory, user).ifPresent(bound::add);
-                    }
+            Pages.forEach(after -> entities.list(User.class, account, after, PAGE), user -> {
+                if (isWatched(user)) {
+                    rebind(caller, directory, user).ifPresent(bound::add);
                 }
-                after = page.next();
-            } while (!after.isEmpty());
+            });
         }
         return bound;
     }

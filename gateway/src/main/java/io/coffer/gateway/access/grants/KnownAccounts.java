@@ -17,8 +17,9 @@ import io.coffer.gateway.core.acl.Accounts;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.policy.PrincipalName;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Page;
+import io.coffer.gateway.store.metadata.Pages;
 import io.coffer.gateway.store.metadata.Refusals;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,13 +94,10 @@ public final class KnownAccounts {
         private List<Account> ofTenant(String tenant, String address) throws RequestException {
             List<Account> accounts = ofTenants.get(List.of(tenant, address));
             if (accounts == null) {
-                accounts = new ArrayList<>();
-                List<Account> page;
-                do {
-                    String after = accounts.isEmpty() ? "" : accounts.getLast().name();
-                    page = list(new IdentityQuery.PageAccounts(tenant, after, IdentityQuery.MAX_PAGE, address));
-                    accounts.addAll(page);
-                } while (page.size() == IdentityQuery.MAX_PAGE);
+                accounts = Pages.all(after -> Page.byName(
+                        list(new IdentityQuery.PageAccounts(tenant, after, IdentityQuery.MAX_PAGE, address)),
+                        IdentityQuery.MAX_PAGE,
+                        Account::name));
                 ofTenants.put(List.of(tenant, address), accounts);
             }
             return accounts;

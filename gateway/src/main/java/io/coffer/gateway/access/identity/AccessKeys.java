@@ -17,6 +17,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.store.metadata.Page;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.time.Duration;

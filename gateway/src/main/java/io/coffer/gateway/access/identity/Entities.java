@@ -21,6 +21,7 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.SwitchSource;
+import io.coffer.gateway.store.metadata.Page;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,7 +2,6 @@ package io.coffer.gateway.access.identity;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.account.Account;
@@ -17,9 +16,6 @@ import io.coffer.gateway.store.metadata.Refusals;
 
 /** The system group as the services of this package use it: refusals become errors, and changes are tried again after a conflict. Thread-safe. */
 record IdentityStore(MetadataService metadata, ClusterCredentials credentials) {
-    /** How often a change is tried while others change the same thing. Terraform makes ten calls at once. */
-    private static final int MAX_ATTEMPTS = 32;
-
     /** Reads something, and changes it by compare and set. */
     @FunctionalInterface
     interface Attempt<T> {
@@ -60,14 +56,10 @@ record IdentityStore(MetadataService metadata, ClusterCredentials credentials) {
 
     /** Makes a change that no key in use can depend on, such as a new user. */
     <T> T add(Attempt<T> attempt) throws RequestException {
-        for (int attempts = 1; ; attempts++) {
-            try {
-                return attempt.run();
-            } catch (RefusedException e) {
-                if (e.refusal() != Refusal.STALE_EPOCH || attempts == MAX_ATTEMPTS) {
-                    throw error(e);
-                }
-            }
+        try {
+            return metadata.compareAndSet(attempt::run);
+        } catch (RefusedException e) {
+            throw error(e);
         }
     }
 

@@ -12,6 +12,7 @@ import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.SwitchSource;
+import io.coffer.gateway.store.metadata.Page;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.coffer.gateway.api.iam;
 
 import io.coffer.common.metadata.identity.Group;
 import io.coffer.common.metadata.identity.User;
-import io.coffer.gateway.access.identity.Page;
 import io.coffer.gateway.api.iam.query.QueryResult;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.Page;
 import java.util.List;
 import java.util.function.BiFunction;
 

@@ -3,11 +3,11 @@ package io.coffer.gateway.api.iam;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.identity.KeyUse;
 import io.coffer.gateway.access.identity.AccessKeys;
-import io.coffer.gateway.access.identity.Page;
 import io.coffer.gateway.api.iam.query.QueryResult;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.xml.XmlWriter;
+import io.coffer.gateway.store.metadata.Page;
 import java.util.Optional;
 
 /** IAM's actions on access keys. Without {@code UserName} they act on the caller's own keys. */

@@ -1,10 +1,10 @@
 package io.coffer.gateway.api.iam;
 
-import io.coffer.gateway.access.identity.Page;
 import io.coffer.gateway.api.iam.query.Parameters;
 import io.coffer.gateway.api.iam.query.QueryResult;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.xml.XmlWriter;
+import io.coffer.gateway.store.metadata.Page;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;

@@ -2,9 +2,9 @@ package io.coffer.gateway.api.iam;
 
 import io.coffer.common.metadata.identity.ManagedPolicy;
 import io.coffer.common.metadata.identity.PolicyHolder;
-import io.coffer.gateway.access.identity.Page;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.xml.XmlWriter;
+import io.coffer.gateway.store.metadata.Page;
 import java.util.ArrayList;
 import java.util.List;
 

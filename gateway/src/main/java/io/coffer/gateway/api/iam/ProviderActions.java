@@ -4,11 +4,10 @@ import io.coffer.common.metadata.identity.EntityInfo;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.OpenIdProvider;
 import io.coffer.gateway.access.identity.EntityLimits;
-import io.coffer.gateway.access.identity.Page;
 import io.coffer.gateway.api.iam.query.QueryResult;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import java.util.ArrayList;
+import io.coffer.gateway.store.metadata.Pages;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -82,15 +81,9 @@ final class ProviderActions {
     /** This action has no pages, and an account has few providers. */
     private static QueryResult list(IamCall call) throws RequestException {
         call.authorise(call.arnOf(Kind.PROVIDER, "/", ""));
-        List<String> arns = new ArrayList<>();
-        String after = "";
-        do {
-            Page<OpenIdProvider> page = call.entities()
-                    .list(OpenIdProvider.class, call.account(), after, EntityLimits.count(EntityKind.PROVIDER));
-            page.items().forEach(provider -> arns.add(provider.arn()));
-            after = page.next();
-        } while (!after.isEmpty());
-        return xml -> IamXml.list(xml, "OpenIDConnectProviderList", arns, arn -> xml.element("Arn", arn));
+        List<OpenIdProvider> providers = Pages.all(after -> call.entities()
+                .list(OpenIdProvider.class, call.account(), after, EntityLimits.count(EntityKind.PROVIDER)));
+        return xml -> IamXml.list(xml, "OpenIDConnectProviderList", providers, one -> xml.element("Arn", one.arn()));
     }
 
     private static void changeClients(IamCall call, BiConsumer<Set<String>, String> change) throws RequestException {

@@ -8,11 +8,11 @@ import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.identity.AccessKeys;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Identities;
-import io.coffer.gateway.access.identity.Page;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.store.metadata.Pages;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,15 +57,11 @@ final class CredentialOperations {
     Answer list(Call call) throws KeystoneException, RequestException {
         Owner owner = authorize(call, "iam:ListAccessKeys", "identity:ec2_list_credentials");
         List<ObjectNode> credentials = new ArrayList<>();
-        String after = "";
-        do {
-            Page<AccessKeys.Listed> page =
-                    identities.keys().list(owner.account().id(), owner.user().id(), after, Switch.MOST_KEYS_PER_USER);
-            for (AccessKeys.Listed listed : page.items()) {
-                credentials.add(describe(call, owner, listed.key()));
-            }
-            after = page.next();
-        } while (!after.isEmpty());
+        Pages.forEach(
+                after -> identities
+                        .keys()
+                        .list(owner.account().id(), owner.user().id(), after, Switch.MOST_KEYS_PER_USER),
+                listed -> credentials.add(describe(call, owner, listed.key())));
         return shown(call, owner, call.documents().credentials(owner.user(), credentials));
     }
 

@@ -15,10 +15,11 @@ import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Change;
 import io.coffer.gateway.access.identity.Entities;
 import io.coffer.gateway.access.identity.Identities;
-import io.coffer.gateway.access.identity.Page;
 import io.coffer.gateway.access.rights.BuiltInPolicies;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.Page;
+import io.coffer.gateway.store.metadata.Pages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -102,11 +103,8 @@ final class AccountView {
                 .toList();
     }
 
-    private interface Pages<T> {
-        Page<T> after(String after) throws RequestException;
-    }
-
-    private static <T> List<T> all(String what, Pages<T> pages) throws MinioException, RequestException {
+    private static <T> List<T> all(String what, Pages.Source<T, RuntimeException> pages)
+            throws MinioException, RequestException {
         List<T> all = new ArrayList<>();
         String after = "";
         for (int count = 0; count < MAX_PAGES; count++) {

@@ -3,7 +3,6 @@ package io.coffer.gateway.api.swift;
 import io.coffer.common.metadata.KeyOrder;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.request.Permit;
 import io.coffer.gateway.access.request.Request;
@@ -15,8 +14,8 @@ import io.coffer.gateway.core.policy.Evaluator;
 import io.coffer.gateway.core.policy.Verdict;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.store.metadata.Pages;
 import io.coffer.gateway.store.object.BucketService;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +28,6 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Lists the containers of an account, and changes its metadata. Both need the permission to list all buckets. Thread-safe. */
 final class AccountOperations {
-    private static final int PAGE = 1000;
     private static final String CHANGE = "PutAccountMetadata";
 
     private final BucketService buckets;
@@ -72,13 +70,7 @@ final class AccountOperations {
     }
 
     private TreeMap<String, Container> containers(Account account) throws RequestException {
-        List<Bucket> all = new ArrayList<>();
-        BucketsReply page;
-        do {
-            page = buckets.list(
-                    account.id(), "", all.isEmpty() ? "" : all.getLast().qualifiedName(), "", PAGE);
-            all.addAll(page.buckets());
-        } while (page.truncated());
+        List<Bucket> all = Pages.all(buckets.pages(account.id()));
         all.removeIf(bucket -> bucket.state() == Bucket.State.CREATING);
         Set<String> taken = all.stream().map(Bucket::name).collect(Collectors.toSet());
         TreeMap<String, Container> containers = new TreeMap<>(KeyOrder::compare);

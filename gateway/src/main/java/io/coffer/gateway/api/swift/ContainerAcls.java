@@ -6,6 +6,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketDocumentReply;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.identity.User;
+import io.coffer.common.metadata.value.SystemGroupCalls;
 import io.coffer.gateway.access.identity.EntityLimits;
 import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Request;
@@ -40,7 +41,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class ContainerAcls {
     private static final int MAX_ELEMENTS = 25;
-    private static final int MAX_ATTEMPTS = 32;
     private static final String EVERYBODY = ".r:*";
     private static final String LISTINGS = ".rlistings";
     private static final String ANY = "*";
@@ -151,7 +151,7 @@ final class ContainerAcls {
     /** Replaces the statements of these lists, and keeps all others, also those of a simultaneous change. */
     void change(Call call, Account owner, Bucket bucket, Map<Kind, List<String>> lists) throws RequestException {
         requireMayRead(call, bucket);
-        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+        for (int attempt = 0; attempt < SystemGroupCalls.MAX_ATTEMPTS; attempt++) {
             try {
                 rewrite(call, owner, bucket, lists, parts.bucketService().stored(bucket, DocumentKind.POLICY));
                 return;

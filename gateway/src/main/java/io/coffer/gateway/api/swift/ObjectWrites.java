@@ -8,6 +8,7 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.value.SystemGroupCalls;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -33,9 +34,6 @@ import tools.jackson.databind.JsonNode;
 
 /** Stores, copies, changes and deletes objects. Thread-safe. */
 final class ObjectWrites {
-    /** How often a change of metadata is tried while others change the object. */
-    private static final int MAX_ATTEMPTS = 32;
-
     private final ObjectService objects;
     private final ContainerNames names;
     private final StaticManifests manifests;
@@ -225,7 +223,7 @@ final class ObjectWrites {
                 .headers(to.attributes())
                 .sending(new byte[0])
                 .run((request, _) -> {
-                    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+                    for (int attempt = 0; attempt < SystemGroupCalls.MAX_ATTEMPTS; attempt++) {
                         if (replaceMetadata(call, request, to)) {
                             return S3Response.empty(200, Headers.EMPTY);
                         }

@@ -3,9 +3,9 @@ package io.coffer.gateway.feature.accesslog;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.GatewayShare;
+import io.coffer.gateway.store.metadata.Pages;
 import io.coffer.gateway.store.object.BucketService;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -26,8 +26,6 @@ final class LogSweeper {
 
     /** A pause is this many times as long as the round before it, so that many buckets make rounds rarer instead of the load higher. */
     private static final int PAUSE_FACTOR = 50;
-
-    private static final int PAGE = 1000;
 
     private final BucketService buckets;
     private final LogConfigurations configurations;
@@ -51,19 +49,11 @@ final class LogSweeper {
 
     void round(LongPredicate isMine) throws RequestException {
         Set<LogConfigurations.Destination> visited = new HashSet<>();
-        String after = "";
-        while (true) {
-            BucketsReply page = buckets.list(null, "", after, "", PAGE);
-            for (Bucket bucket : page.buckets()) {
-                if (AccessLog.isOn(bucket) && isMine.test(bucket.id().value())) {
-                    sweep(bucket, visited);
-                }
-                after = bucket.qualifiedName();
+        Pages.forEach(buckets.pages(null), bucket -> {
+            if (AccessLog.isOn(bucket) && isMine.test(bucket.id().value())) {
+                sweep(bucket, visited);
             }
-            if (!page.truncated()) {
-                return;
-            }
-        }
+        });
     }
 
     private void sweep(Bucket source, Set<LogConfigurations.Destination> visited) {

@@ -3,13 +3,12 @@ package io.coffer.gateway.feature.inventory;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Step;
-import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.error.WorkStop;
 import io.coffer.gateway.core.outbound.Failures;
 import io.coffer.gateway.store.metadata.GatewayShare;
+import io.coffer.gateway.store.metadata.Pages;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -100,20 +99,13 @@ final class Reports implements AutoCloseable {
         long began = System.nanoTime();
         LongPredicate isMine = share.get();
         Survey survey = new Survey();
-        String after = "";
-        BucketsReply page;
-        do {
-            page = context.parts().buckets().list(null, "", after, "", Query.MAX_PAGE);
-            for (Bucket bucket : page.buckets()) {
-                if (bucket.state() == Bucket.State.ACTIVE
-                        && isMine.test(bucket.id().value())) {
-                    context.stored().of(bucket).stream()
-                            .filter(one -> one.configuration().enabled())
-                            .forEach(one -> survey.add(new Due(bucket, one)));
-                }
-                after = bucket.qualifiedName();
+        Pages.forEach(context.parts().buckets().pages(null), bucket -> {
+            if (bucket.state() == Bucket.State.ACTIVE && isMine.test(bucket.id().value())) {
+                context.stored().of(bucket).stream()
+                        .filter(one -> one.configuration().enabled())
+                        .forEach(one -> survey.add(new Due(bucket, one)));
             }
-        } while (page.truncated());
+        });
         survey.keepOldest();
         waiting.clear();
         waiting.addAll(survey.due);

@@ -4,8 +4,8 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Query;
-import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketsReply;
@@ -19,6 +19,8 @@ import io.coffer.common.metadata.quota.QuotaQuery;
 import io.coffer.common.metadata.quota.QuotasReply;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Page;
+import io.coffer.gateway.store.metadata.Pages;
 import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.object.BucketService;
 import java.util.ArrayList;
@@ -32,9 +34,6 @@ import java.util.concurrent.Future;
 public final class Quotas {
     /** The buckets that are charged at the same time. */
     private static final int BUCKETS_PER_PAGE = 64;
-
-    /** How often a change is tried while others change the same quota. */
-    private static final int MAX_ATTEMPTS = 32;
 
     private final MetadataService metadata;
     private final BucketService buckets;
@@ -61,19 +60,12 @@ public final class Quotas {
     /** Like {@link #set}, but it starts from the stored limits, so that no concurrent change is lost. */
     public <E extends Exception> void change(QuotaHolder holder, Change<E> change)
             throws E, RefusedException, RequestException {
-        for (int attempt = 1; ; attempt++) {
+        metadata.compareAndSet(() -> {
             QuotaLimits before = limits(holder);
-            QuotaLimits after = change.of(before);
-            try {
-                enforce(metadata.submit(new QuotaCommand.SetQuota(holder, after, before))
-                        .first());
-                return;
-            } catch (RefusedException e) {
-                if (e.refusal() != Refusal.STALE_EPOCH || attempt == MAX_ATTEMPTS) {
-                    throw e;
-                }
-            }
-        }
+            enforce(metadata.submit(new QuotaCommand.SetQuota(holder, change.of(before), before))
+                    .first());
+            return Reply.DONE;
+        });
     }
 
     /** A holder's limits, which are all unlimited if it has no quota. */
@@ -121,15 +113,12 @@ public final class Quotas {
     }
 
     private void chargeAccounts(String tenant) throws RefusedException, RequestException {
-        List<Account> page = List.of();
-        do {
-            String after = page.isEmpty() ? "" : page.getLast().name();
-            page = metadata.query(new IdentityQuery.PageAccounts(tenant, after, Query.MAX_PAGE))
-                    .accounts();
-            for (Account account : page) {
-                chargeBuckets(account.id());
-            }
-        } while (!page.isEmpty());
+        Pages.forEach(
+                after -> Page.byName(
+                        metadata.query(new IdentityQuery.PageAccounts(tenant, after, Query.MAX_PAGE))
+                                .accounts(),
+                        Account::name),
+                account -> chargeBuckets(account.id()));
     }
 
     private void chargeBuckets(AccountId owner) throws RefusedException, RequestException {

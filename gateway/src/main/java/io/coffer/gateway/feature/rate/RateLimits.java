@@ -14,8 +14,9 @@ import io.coffer.common.metadata.rate.SetRates;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.IdentityLog;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Page;
+import io.coffer.gateway.store.metadata.Pages;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -120,13 +121,8 @@ public final class RateLimits {
     }
 
     private void loadAll() throws RefusedException, RequestException {
-        List<RateLimit> all = new ArrayList<>();
-        List<RateLimit> page;
-        do {
-            page = metadata.query(new RateQuery.ListRateLimits(
-                            all.isEmpty() ? "" : all.getLast().holder()))
-                    .limits();
-        } while (all.addAll(page));
+        List<RateLimit> all = Pages.all(after ->
+                Page.byName(metadata.query(new RateQuery.ListRateLimits(after)).limits(), RateLimit::holder));
         replace(byHolder.keySet(), all);
     }
 

@@ -17,11 +17,9 @@ import io.coffer.common.metadata.standin.ListStandIns;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.GatewayShare;
-import io.coffer.gateway.store.metadata.GroupRotation;
+import io.coffer.gateway.store.metadata.GroupRounds;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -58,11 +56,8 @@ public final class StandInRounds {
     /** The last failure of this round. It is thrown at the end, so that one extent or group holds up no other. */
     private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
 
-    /** The groups that this round has not finished, and its position in the first. Used by the job's thread. */
-    private final Deque<GroupId> groups = new ArrayDeque<>();
+    private final GroupRounds rounds = new GroupRounds(this::groups, group -> page(group, null));
 
-    private final GroupRotation rotation = new GroupRotation();
-    private @Nullable ExtentId after;
     private long listed;
     private Duration pause = BETWEEN_ROUNDS;
 
@@ -94,33 +89,30 @@ public final class StandInRounds {
     }
 
     private Step.Progress step() throws Exception {
-        if (groups.isEmpty()) {
-            ClusterMap map = maps.get();
-            if (map.volumes().values().stream().anyMatch(volume -> isHealthyCode(map, volume))) {
-                groups.addAll(rotation.round(map.bucketGroups()));
+        try {
+            if (rounds.run() == Step.Progress.MORE) {
+                return Step.Progress.MORE;
             }
+        } catch (JobException e) {
+            note(e);
         }
-        if (!groups.isEmpty()) {
-            try {
-                after = page(groups.getFirst());
-            } catch (RequestException | RefusedException | RuntimeException e) {
-                failure.set(e);
-                after = null;
-            }
-            if (after == null) {
-                groups.removeFirst();
-            }
-        }
-        return groups.isEmpty() ? endRound() : Step.Progress.MORE;
+        return endRound();
+    }
+
+    private List<GroupId> groups() throws RequestException {
+        ClusterMap map = maps.get();
+        return map.volumes().values().stream().anyMatch(volume -> isHealthyCode(map, volume))
+                ? map.bucketGroups()
+                : List.of();
     }
 
     private static boolean isHealthyCode(ClusterMap map, Volume volume) {
         return volume.scheme().layout() instanceof ProtectionScheme.ErasureCoded && RepairStatus.isHealthy(map, volume);
     }
 
-    /** Returns the position of the next page; null after the last. */
-    private @Nullable ExtentId page(GroupId group) throws RequestException, RefusedException, InterruptedException {
-        List<ExtentSlice> page = rotation.found(
+    private void page(GroupId group, @Nullable ExtentId after)
+            throws RequestException, RefusedException, InterruptedException {
+        List<ExtentSlice> page = rounds.found(
                 group, metadata.query(group, new ListStandIns(after, PAGE)).extents());
         listed += page.size();
         LongPredicate isMine = share.get();
@@ -129,7 +121,9 @@ public final class StandInRounds {
                 begin(standIn);
             }
         }
-        return page.size() < PAGE ? null : page.getLast().extent();
+        if (page.size() == PAGE) {
+            rounds.then(() -> page(group, page.getLast().extent()));
+        }
     }
 
     private void begin(ExtentSlice standIn) throws InterruptedException {
@@ -138,12 +132,16 @@ public final class StandInRounds {
             try {
                 coded.add(coder.code(standIn) ? 1 : 0);
             } catch (Exception e) {
-                // A bug is not hidden by a later, expected failure.
-                failure.updateAndGet(known -> known instanceof RuntimeException ? known : e);
+                note(e);
             } finally {
                 free.release();
             }
         });
+    }
+
+    /** A bug is not hidden by a later, expected failure. */
+    private void note(Exception e) {
+        failure.updateAndGet(known -> known instanceof RuntimeException ? known : e);
     }
 
     private Step.Progress endRound() throws Exception {

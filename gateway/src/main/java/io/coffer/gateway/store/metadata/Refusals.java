@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.metadata;
 
+import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -84,5 +85,10 @@ public final class Refusals {
                     NO_SUCH_DOCUMENT ->
                 throw new IllegalStateException("not an answer to an S3 request: " + refused.getMessage());
         };
+    }
+
+    /** Whether a split has replaced the partition that some work was planned for. That is no failure: the work is repeated with the new layout. */
+    public static boolean isAfterSplit(Exception e) {
+        return e instanceof RefusedException refused && refused.refusal() == Refusal.WRONG_PARTITION;
     }
 }

@@ -3,6 +3,7 @@ package io.coffer.gateway.store.object;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
@@ -31,6 +32,8 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Page;
+import io.coffer.gateway.store.metadata.Pages;
 import io.coffer.gateway.store.metadata.PendingSettings;
 import io.coffer.gateway.store.metadata.Refusals;
 import java.nio.ByteBuffer;
@@ -49,9 +52,6 @@ import org.jspecify.annotations.Nullable;
  * takes effect once every partition has it, whatever other gateways have cached.
  */
 public final class BucketService {
-    /** How often a change is tried while others change the same document. */
-    private static final int MAX_ATTEMPTS = 32;
-
     private final MetadataService metadata;
     private final BucketCache buckets;
 
@@ -202,6 +202,15 @@ public final class BucketService {
         }
     }
 
+    /** The buckets of an account, or those of all for null, for a walk with {@link Pages}. */
+    public Pages.Source<Bucket, RuntimeException> pages(@Nullable AccountId owner) {
+        return after -> {
+            BucketsReply page = list(owner, "", after, "", Query.MAX_PAGE);
+            return new Page<>(
+                    page.buckets(), page.truncated() ? page.buckets().getLast().qualifiedName() : "");
+        };
+    }
+
     /** The counters of the partitions that a bucket has by now. There are none for closed partitions, or for a bucket that is not open yet or gone. */
     public List<UsageReply> usage(Bucket bucket) throws RequestException {
         try {
@@ -293,16 +302,14 @@ public final class BucketService {
      * @return the bucket with the change
      */
     public Bucket change(Bucket bucket, DocumentKind kind, DocumentChange change) throws RequestException {
-        for (int attempt = 1; ; attempt++) {
-            try {
+        try {
+            return metadata.compareAndSet(() -> {
                 BucketDocumentReply before = stored(bucket, kind);
                 ByteBuffer after = change.of(before == null ? null : before.content());
                 return replace(bucket, kind, after, before == null ? 0 : before.revision());
-            } catch (RefusedException e) {
-                if (e.refusal() != Refusal.STALE_EPOCH || attempt == MAX_ATTEMPTS) {
-                    throw Refusals.toS3(e);
-                }
-            }
+            });
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
         }
     }
 

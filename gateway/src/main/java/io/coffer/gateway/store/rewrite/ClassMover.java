@@ -27,6 +27,7 @@ import io.coffer.common.time.Ticker;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.StorageClasses;
 import io.coffer.gateway.store.metadata.GatewayShare;
+import io.coffer.gateway.store.metadata.GroupRounds;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -58,6 +59,7 @@ public final class ClassMover implements Step {
 
     private final Rewrites rewrites;
     private final MetadataService metadata;
+    private final GatewayShare.Source share;
     private final GroupRounds rounds;
     private final boolean isForLocks;
 
@@ -73,7 +75,8 @@ public final class ClassMover implements Step {
         this.rewrites = rewrites;
         this.isForLocks = isForLocks;
         this.metadata = rewrites.metadata;
-        this.rounds = new GroupRounds(rewrites, share, (group, isMine) -> list(group, null, isMine));
+        this.share = share;
+        this.rounds = new GroupRounds(rewrites.groupsForClasses(), group -> list(group, null));
     }
 
     Job job() {
@@ -91,15 +94,14 @@ public final class ClassMover implements Step {
         return rounds.run();
     }
 
-    private void list(GroupId group, @Nullable Revisit after, LongPredicate isMine)
-            throws RefusedException, RequestException {
+    private void list(GroupId group, @Nullable Revisit after) throws RefusedException, RequestException {
         if (isForLocks && !metadata.hasReached(KnownVersions.RELEASE_0_4)) {
             return;
         }
         ListRevisits next = new ListRevisits(after, TierCommand.MAX_KEYS);
         TierQuery<RevisitsReply> query = isForLocks ? new TierQuery.ListNewLocks(next) : new TierQuery.ListMoves(next);
-        List<Revisit> page =
-                rounds.rotation.found(group, metadata.query(group, query).revisits());
+        List<Revisit> page = rounds.found(group, metadata.query(group, query).revisits());
+        LongPredicate isMine = share.get();
         Deque<Walk> walks = new ArrayDeque<>();
         page.stream()
                 .filter(move -> isMine.test(move.key().hashCode()))
@@ -108,7 +110,7 @@ public final class ClassMover implements Step {
                 .forEach((key, entries) -> walks.add(new Walk(key, entries, ByteBuffer.allocate(0))));
         work(group, walks, () -> {
             if (page.size() == TierCommand.MAX_KEYS) {
-                list(group, page.getLast(), isMine);
+                list(group, page.getLast());
             }
         });
     }

@@ -12,6 +12,7 @@ import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.rewrite.FoundRuns;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Refusals;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -128,7 +129,7 @@ final class ClusterWalk {
         try {
             return visit.page(bucket, visited);
         } catch (RefusedException e) {
-            if (Rewrites.isAfterSplit(e)
+            if (Refusals.isAfterSplit(e)
                     && rewrites.buckets
                             .find(bucket.id())
                             .filter(now -> now.partitions().contains(visited))

@@ -27,6 +27,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.GroupRotation;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Refusals;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -87,7 +88,7 @@ public final class Converter implements Step {
                 round.removeFirst().run();
             }
         } catch (RefusedException e) {
-            if (!Rewrites.isAfterSplit(e)) {
+            if (!Refusals.isAfterSplit(e)) {
                 throw e;
             }
         }

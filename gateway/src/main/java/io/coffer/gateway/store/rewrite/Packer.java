@@ -20,6 +20,7 @@ import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Refusals;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -108,7 +109,7 @@ public final class Packer implements Step {
             // The bucket was deleted or split, or has got another policy.
             if (e.refusal() != Refusal.NO_SUCH_BUCKET
                     && e.refusal() != Refusal.SOURCE_CHANGED
-                    && !Rewrites.isAfterSplit(e)) {
+                    && !Refusals.isAfterSplit(e)) {
                 throw e;
             }
         }

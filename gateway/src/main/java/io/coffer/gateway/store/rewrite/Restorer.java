@@ -25,6 +25,7 @@ import io.coffer.common.metadata.tier.TierQuery;
 import io.coffer.common.metadata.tier.VersionRestore;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.GatewayShare;
+import io.coffer.gateway.store.metadata.GroupRounds;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -38,12 +39,14 @@ public final class Restorer implements Step {
 
     private final Rewrites rewrites;
     private final MetadataService metadata;
+    private final GatewayShare.Source share;
     private final GroupRounds rounds;
 
     Restorer(Rewrites rewrites, GatewayShare.Source share) {
         this.rewrites = rewrites;
         this.metadata = rewrites.metadata;
-        this.rounds = new GroupRounds(rewrites, share, (group, isMine) -> list(group, null, isMine));
+        this.share = share;
+        this.rounds = new GroupRounds(rewrites.groupsForClasses(), group -> list(group, null));
     }
 
     Job job() {
@@ -55,19 +58,19 @@ public final class Restorer implements Step {
         return rounds.run();
     }
 
-    private void list(GroupId group, @Nullable VersionRestore after, LongPredicate isMine)
-            throws RefusedException, RequestException {
-        List<VersionRestore> page = rounds.rotation.found(
+    private void list(GroupId group, @Nullable VersionRestore after) throws RefusedException, RequestException {
+        List<VersionRestore> page = rounds.found(
                 group,
                 metadata.query(group, new TierQuery.ListRestores(after, RESTORES_PER_PAGE))
                         .restores());
+        LongPredicate isMine = share.get();
         for (VersionRestore restore : page) {
             if (isMine.test(restore.key().hashCode())) {
                 rounds.then(() -> advance(group, restore, ByteBuffer.allocate(0)));
             }
         }
         if (page.size() == RESTORES_PER_PAGE) {
-            rounds.then(() -> list(group, page.getLast(), isMine));
+            rounds.then(() -> list(group, page.getLast()));
         }
     }
 

@@ -1,13 +1,13 @@
 package io.coffer.gateway.store.rewrite;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobException;
 import io.coffer.common.job.JobKind;
-import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
@@ -28,6 +28,7 @@ import io.coffer.gateway.store.extent.ExtentCopier;
 import io.coffer.gateway.store.metadata.AllGroups;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.GatewayShare;
+import io.coffer.gateway.store.metadata.GroupRounds;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketService;
 import io.coffer.gateway.store.object.ObjectWriter;
@@ -50,6 +51,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** Holds what conversions, packing and the jobs of storage classes share, and starts their jobs. Thread-safe. */
 public final class Rewrites implements Measured {
     private static final Duration BETWEEN_CONVERSION_ROUNDS = Duration.ofSeconds(2);
+    private static final Duration BETWEEN_ROUNDS_WITHOUT_CLASSES = Duration.ofSeconds(30);
 
     final MetadataService metadata;
     final BucketService buckets;
@@ -161,9 +163,29 @@ public final class Rewrites implements Measured {
         return new AllGroups(metadata, maps.get());
     }
 
-    /** Whether a split has replaced the partition that some work was planned for. That is no failure: the work is repeated with the new layout. */
-    static boolean isAfterSplit(Exception e) {
-        return e instanceof RefusedException refused && refused.refusal() == Refusal.WRONG_PARTITION;
+    /** The groups for the rounds of one job that works for storage classes. Without a class, only the remains of a removed one can be queued. */
+    GroupRounds.Groups groupsForClasses() {
+        return new GroupRounds.Groups() {
+            private boolean hasClasses = true;
+            private long lastRoundMillis;
+
+            @Override
+            public List<GroupId> get() throws RequestException {
+                if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
+                    return List.of();
+                }
+                long now = clock.millis();
+                boolean hadClasses = hasClasses;
+                hasClasses = !tiers.classes().all().isEmpty();
+                if (!hadClasses
+                        && !hasClasses
+                        && Math.abs(now - lastRoundMillis) < BETWEEN_ROUNDS_WITHOUT_CLASSES.toMillis()) {
+                    return List.of();
+                }
+                lastRoundMillis = now;
+                return bucketGroups();
+            }
+        };
     }
 
     List<GroupId> bucketGroups() throws RequestException {

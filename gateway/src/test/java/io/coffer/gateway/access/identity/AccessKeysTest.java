@@ -16,6 +16,7 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.TestSwitches;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Page;
 import io.coffer.metaserver.memory.Interceptor;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;

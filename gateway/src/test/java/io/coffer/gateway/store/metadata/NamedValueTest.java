@@ -9,6 +9,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.metadata.value.SystemGroupCalls;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -49,15 +50,15 @@ final class NamedValueTest {
 
     @Test
     void aChangeIsRepeatedOnTheNewerValue() throws Exception {
-        overtake(NamedValue.MAX_ATTEMPTS - 1);
+        overtake(SystemGroupCalls.MAX_ATTEMPTS - 1);
         NamedValue.Stored<String> result = value.update(text -> text + " mine");
-        assertThat(result).isEqualTo(new NamedValue.Stored<>(NamedValue.MAX_ATTEMPTS, "other mine"));
+        assertThat(result).isEqualTo(new NamedValue.Stored<>(SystemGroupCalls.MAX_ATTEMPTS, "other mine"));
         assertThat(value.read()).isEqualTo(result);
     }
 
     @Test
     void aChangeGivesUpAfterTooManyConflicts() throws Exception {
-        overtake(NamedValue.MAX_ATTEMPTS);
+        overtake(SystemGroupCalls.MAX_ATTEMPTS);
         assertThatThrownBy(() -> value.update(text -> text + " mine"))
                 .isInstanceOfSatisfying(
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.STALE_EPOCH));

@@ -3,15 +3,14 @@ package io.coffer.gateway.api.admin.cluster;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.lifecycle.LifecycleCodec;
 import io.coffer.common.lifecycle.LifecycleRule;
-import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketDocumentReply;
-import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Pages;
 import io.coffer.gateway.store.object.BucketService;
 import io.coffer.gateway.store.tier.Tiers;
 import java.util.ArrayList;
@@ -26,9 +25,8 @@ record StoppingRules(MetadataService metadata, BucketService buckets, Tiers tier
     List<String> find() throws RefusedException, RequestException {
         List<String> found = new ArrayList<>();
         Set<String> classes = metadata.hasReached(KnownVersions.RELEASE_0_4) ? Set.of() : refusingClasses();
-        for (String after = classes.isEmpty() ? null : ""; after != null; ) {
-            BucketsReply page = buckets.list(null, "", after, "", Query.MAX_PAGE);
-            for (Bucket bucket : page.buckets()) {
+        if (!classes.isEmpty()) {
+            Pages.forEach(buckets.pages(null), bucket -> {
                 if (bucket.state() == Bucket.State.ACTIVE
                         && bucket.settings().partition().lock().enabled()) {
                     rulesOf(bucket).stream()
@@ -37,8 +35,7 @@ record StoppingRules(MetadataService metadata, BucketService buckets, Tiers tier
                                             .anyMatch(transition -> classes.contains(transition.storageClass())))
                             .forEach(rule -> found.add("'" + rule.id() + "' of " + bucket.qualifiedName()));
                 }
-            }
-            after = page.truncated() ? page.buckets().getLast().qualifiedName() : null;
+            });
         }
         return found;
     }

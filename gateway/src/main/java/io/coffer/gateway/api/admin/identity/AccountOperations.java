@@ -28,6 +28,7 @@ import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.admin.route.Suspensions;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.quota.Quotas;
+import io.coffer.gateway.store.metadata.Pages;
 import io.coffer.gateway.store.object.BucketService;
 import java.util.ArrayList;
 import java.util.List;
@@ -186,14 +187,9 @@ final class AccountOperations {
     }
 
     private void deleteAll(Caller caller, Account account, Class<? extends Entity> type) throws RequestException {
-        String after = "";
-        do {
-            var page = identities.entities().list(type, account.id(), after, IdentityQuery.MAX_PAGE);
-            for (Entity entity : page.items()) {
-                identities.entities().deleteWithAll(caller, entity);
-            }
-            after = page.next();
-        } while (!after.isEmpty());
+        Pages.forEach(
+                after -> identities.entities().list(type, account.id(), after, IdentityQuery.MAX_PAGE),
+                entity -> identities.entities().deleteWithAll(caller, entity));
     }
 
     /** Names the buckets that stand in the way. */

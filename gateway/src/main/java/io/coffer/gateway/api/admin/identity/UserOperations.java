@@ -77,7 +77,7 @@ final class UserOperations {
         }
     }
 
-    private io.coffer.gateway.access.identity.Page<User> matching(
+    private io.coffer.gateway.store.metadata.Page<User> matching(
             AdminRequest request, AccountId account, String after, int limit) throws AdminException, RequestException {
         String prefix = request.parameter("prefix");
         if (!request.switchedOn("operators")) {

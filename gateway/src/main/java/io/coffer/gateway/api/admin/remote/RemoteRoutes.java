@@ -5,10 +5,8 @@ import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
 import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
-import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.text.SavedText;
@@ -23,6 +21,7 @@ import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.replication.adopt.Adoption;
 import io.coffer.gateway.feature.replication.adopt.Adoptions;
+import io.coffer.gateway.store.metadata.Pages;
 import io.coffer.gateway.store.remote.Remote;
 import io.coffer.gateway.store.remote.RemoteClient;
 import io.coffer.gateway.store.remote.RemoteException;
@@ -223,16 +222,12 @@ public final class RemoteRoutes {
 
     private List<Adopting> adoptingFrom(String remote) throws RequestException {
         List<Adopting> adopting = new ArrayList<>();
-        for (String after = ""; after != null; ) {
-            BucketsReply page = parts.buckets().list(null, "", after, "", Query.MAX_PAGE);
-            for (Bucket bucket : page.buckets()) {
-                adoptions
-                        .of(bucket)
-                        .filter(one -> one.remote().equals(remote))
-                        .ifPresent(one -> adopting.add(new Adopting(bucket, one)));
-            }
-            after = page.truncated() ? page.buckets().getLast().qualifiedName() : null;
-        }
+        Pages.forEach(parts.buckets().pages(null), bucket -> {
+            adoptions
+                    .of(bucket)
+                    .filter(one -> one.remote().equals(remote))
+                    .ifPresent(one -> adopting.add(new Adopting(bucket, one)));
+        });
         return adopting;
     }
 

@@ -15,7 +15,7 @@ public record Page<T>(List<T> items, @Nullable String next) {
         return new Page<>(items, next.isEmpty() ? null : next);
     }
 
-    public static <A, T> Page<T> of(io.coffer.gateway.access.identity.Page<A> page, Function<A, T> toJson) {
+    public static <A, T> Page<T> of(io.coffer.gateway.store.metadata.Page<A> page, Function<A, T> toJson) {
         return of(page.items().stream().map(toJson).toList(), page.next());
     }
 

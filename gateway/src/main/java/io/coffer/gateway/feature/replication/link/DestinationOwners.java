@@ -2,18 +2,17 @@ package io.coffer.gateway.feature.replication.link;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.error.WorkStop;
+import io.coffer.gateway.store.metadata.Pages;
 import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.remote.Remote;
 import io.coffer.gateway.store.remote.RemoteClaim;
@@ -120,16 +119,12 @@ public record DestinationOwners(Site site) {
     /** Reads all buckets of the cluster. */
     public List<Use> uses() throws RequestException {
         List<Use> uses = new ArrayList<>();
-        for (String after = ""; after != null; ) {
-            BucketsReply page = site.subscriptions().buckets().list(null, "", after, "", Query.MAX_PAGE);
-            for (Bucket bucket : page.buckets()) {
-                site.subscriptions().of(bucket).replication().destinations().stream()
-                        .map(ReplicationDestination::bucket)
-                        .filter(DestinationOwners::isOwnable)
-                        .forEach(place -> uses.add(new Use(bucket, place)));
-            }
-            after = page.truncated() ? page.buckets().getLast().qualifiedName() : null;
-        }
+        Pages.forEach(site.subscriptions().buckets().pages(null), bucket -> {
+            site.subscriptions().of(bucket).replication().destinations().stream()
+                    .map(ReplicationDestination::bucket)
+                    .filter(DestinationOwners::isOwnable)
+                    .forEach(place -> uses.add(new Use(bucket, place)));
+        });
         return uses;
     }
 

@@ -15,8 +15,9 @@ import io.coffer.common.metadata.identity.Password;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Page;
+import io.coffer.gateway.store.metadata.Pages;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,15 +46,11 @@ record AccountItems(MetadataService metadata, NamedFields values) implements Ite
     }
 
     static List<Account> all(MetadataService metadata) throws RefusedException, RequestException {
-        List<Account> accounts = new ArrayList<>();
-        List<Account> page;
-        do {
-            String after = accounts.isEmpty() ? "" : accounts.getLast().name();
-            page = metadata.query(new IdentityQuery.PageAccounts("", after, IdentityQuery.MAX_PAGE))
-                    .accounts();
-            accounts.addAll(page);
-        } while (page.size() == IdentityQuery.MAX_PAGE);
-        return accounts;
+        return Pages.all(after -> Page.byName(
+                metadata.query(new IdentityQuery.PageAccounts("", after, IdentityQuery.MAX_PAGE))
+                        .accounts(),
+                IdentityQuery.MAX_PAGE,
+                Account::name));
     }
 
     @Override

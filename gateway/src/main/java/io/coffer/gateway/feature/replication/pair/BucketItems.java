@@ -9,7 +9,6 @@ import io.coffer.common.metadata.bucket.BucketDocumentReply;
 import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.BucketSettings;
-import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.bucket.ObjectLock;
@@ -23,8 +22,8 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.delivery.link.LinkBook;
 import io.coffer.gateway.feature.delivery.link.ListedLink;
 import io.coffer.gateway.feature.delivery.link.SigningKey;
+import io.coffer.gateway.store.metadata.Pages;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -67,13 +66,7 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
     }
 
     List<Bucket> all() throws RequestException {
-        List<Bucket> all = new ArrayList<>();
-        BucketsReply page;
-        do {
-            page = parts.buckets()
-                    .list(null, "", all.isEmpty() ? "" : all.getLast().qualifiedName(), "", PAGE);
-            all.addAll(page.buckets());
-        } while (page.buckets().size() == PAGE);
+        List<Bucket> all = Pages.all(parts.buckets().pages(null));
         all.removeIf(bucket -> bucket.state() == Bucket.State.CREATING);
         return all;
     }

@@ -21,6 +21,8 @@ import io.coffer.common.metadata.identity.SshKey;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Page;
+import io.coffer.gateway.store.metadata.Pages;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,15 +59,11 @@ record EntityItems(EntityKind kind, MetadataService metadata, InstantSource cloc
 
     private List<String> list(AccountId account, EntityKind listed, String linkedTo)
             throws RefusedException, RequestException {
-        List<String> ids = new ArrayList<>();
-        String after = "";
-        do {
+        return Pages.all(after -> {
             EntitiesReply page = metadata.query(
                     new IdentityQuery.ListEntities(account, listed, linkedTo, after, IdentityQuery.MAX_PAGE));
-            page.entities().forEach(entity -> ids.add(entity.id()));
-            after = page.next();
-        } while (!after.isEmpty());
-        return ids;
+            return new Page<>(page.entities().stream().map(one -> one.id()).toList(), page.next());
+        });
     }
 
     private @Nullable Entity find(String id) throws RefusedException, RequestException {

@@ -7,7 +7,8 @@ import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
-import java.util.ArrayList;
+import io.coffer.gateway.store.metadata.Page;
+import io.coffer.gateway.store.metadata.Pages;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,15 +24,12 @@ record TenantItems(MetadataService metadata, NamedFields values) implements Item
 
     @Override
     public List<String> ids() throws RefusedException, RequestException {
-        List<String> names = new ArrayList<>();
-        List<Tenant> page;
-        do {
-            page = metadata.query(new IdentityQuery.ListTenants(
-                            names.isEmpty() ? "" : names.getLast(), IdentityQuery.MAX_PAGE))
-                    .tenants();
-            page.forEach(tenant -> names.add(tenant.name()));
-        } while (page.size() == IdentityQuery.MAX_PAGE);
-        return names;
+        List<Tenant> tenants = Pages.all(after -> Page.byName(
+                metadata.query(new IdentityQuery.ListTenants(after, IdentityQuery.MAX_PAGE))
+                        .tenants(),
+                IdentityQuery.MAX_PAGE,
+                Tenant::name));
+        return tenants.stream().map(Tenant::name).toList();
     }
 
     @Override

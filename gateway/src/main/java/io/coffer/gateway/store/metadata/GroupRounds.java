@@ -1,6 +1,5 @@
-package io.coffer.gateway.store.rewrite;
+package io.coffer.gateway.store.metadata;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobException;
@@ -8,43 +7,39 @@ import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.store.metadata.GatewayShare;
-import io.coffer.gateway.store.metadata.GroupRotation;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.function.LongPredicate;
+import java.util.List;
 
 /** Goes through a queue in each bucket group, a page at a time. A failure holds up nothing else, and is thrown when the round ends. Used by one thread. */
-final class GroupRounds implements Step {
+public final class GroupRounds implements Step {
 
     private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(2);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
 
-    /** Without a class, only the remains of a removed one can be queued. */
-    private static final Duration BETWEEN_ROUNDS_WITHOUT_CLASSES = Duration.ofSeconds(30);
-
-    final GroupRotation rotation = new GroupRotation();
-
-    private final Rewrites rewrites;
-    private final GatewayShare.Source share;
+    private final GroupRotation rotation = new GroupRotation();
+    private final Groups groups;
     private final Queue queue;
     private final Deque<Job.Pass> round = new ArrayDeque<>();
 
     private String problem = "";
     private boolean hasFailed;
-    private boolean hasClasses = true;
-    private long lastRoundMillis;
+
+    /** The groups that may have work; none to skip the round. */
+    @FunctionalInterface
+    public interface Groups {
+        List<GroupId> get() throws RequestException;
+    }
 
     /** Begins the work on the queue of a group. */
     @FunctionalInterface
-    interface Queue {
-        void begin(GroupId group, LongPredicate isMine) throws RefusedException, RequestException;
+    public interface Queue {
+        void begin(GroupId group) throws Exception;
     }
 
-    GroupRounds(Rewrites rewrites, GatewayShare.Source share, Queue queue) {
-        this.rewrites = rewrites;
-        this.share = share;
+    public GroupRounds(Groups groups, Queue queue) {
+        this.groups = groups;
         this.queue = queue;
     }
 
@@ -52,7 +47,12 @@ final class GroupRounds implements Step {
     public Progress run() throws Exception {
         hasFailed = false;
         if (round.isEmpty()) {
-            begin();
+            problem = "";
+            List<GroupId> all = groups.get();
+            // A skipped round must not make the rotation forget the busy groups.
+            if (!all.isEmpty()) {
+                rotation.round(all).forEach(group -> round.add(() -> queue.begin(group)));
+            }
         }
         try {
             if (!round.isEmpty()) {
@@ -67,45 +67,34 @@ final class GroupRounds implements Step {
         return round.isEmpty() ? Progress.DONE : Progress.MORE;
     }
 
-    private void begin() throws RequestException {
-        problem = "";
-        if (!rewrites.metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            return;
-        }
-        long now = rewrites.clock.millis();
-        boolean hadClasses = hasClasses;
-        hasClasses = !rewrites.tiers.classes().all().isEmpty();
-        if (hadClasses || hasClasses || Math.abs(now - lastRoundMillis) >= BETWEEN_ROUNDS_WITHOUT_CLASSES.toMillis()) {
-            lastRoundMillis = now;
-            LongPredicate isMine = share.get();
-            for (GroupId group : rotation.round(rewrites.bucketGroups())) {
-                round.add(() -> queue.begin(group, isMine));
-            }
-        }
+    /** See {@link GroupRotation#found}. */
+    public <T> List<T> found(GroupId group, List<T> work) {
+        return rotation.found(group, work);
     }
 
     /** Adds a step to this round, behind those of the other groups. */
-    void then(Job.Pass step) {
+    public void then(Job.Pass step) {
         round.add(step);
     }
 
-    void fail(Exception cause) {
-        if (!Rewrites.isAfterSplit(cause)) {
+    public void fail(Exception cause) {
+        if (!Refusals.isAfterSplit(cause)) {
             fail(String.valueOf(cause.getMessage()));
         }
     }
 
-    void fail(String why) {
+    public void fail(String why) {
         problem = why;
         hasFailed = true;
     }
 
     /** Whether the last step has met a failure. */
-    boolean hasFailed() {
+    public boolean hasFailed() {
         return hasFailed;
     }
 
-    Job job(JobKind kind) {
+    /** A job that begins a round every few seconds. */
+    public Job job(JobKind kind) {
         return Job.of(
                         kind,
                         this,
