@@ -86,15 +86,19 @@ abstract class DeliveryFixture {
     @Nullable
     String tls;
 
+    /** Returns the switches of the configuration file. */
+    Layer configured() {
+        return new Layer("", Map.of("delivery.hosts", "{bucket}.cdn.{domain}"));
+    }
+
     private Gateway gateway() {
-        Layer switches = new Layer("", Map.of("delivery.hosts", "{bucket}.cdn.{domain}"));
         return new Gateway(
                 new Gateway.Settings(
                         S3Settings.DEFAULT.withBaseDomains(List.of("example.test")),
                         AuthSettings.DEFAULT,
                         new ObjectWriter.Settings(16 << 10, 1 << 20, "replica-1"),
                         new Gateway.Encryption("us-east-1", CustomerKeyRule.ALWAYS, 1),
-                        switches,
+                        configured(),
                         Duration.ofSeconds(5),
                         "test",
                         "",
