@@ -68,6 +68,9 @@ public final class ObjectService {
     private final StoredVersions versions;
     private final Transfers transfers;
 
+    /** A version whose bytes a write takes over. */
+    private record Source(String key, VersionSelector version) {}
+
     /** @param random a source for the calling thread */
     public ObjectService(
             MetadataService metadata, ObjectReader reader, ObjectWriter writer, Supplier<RandomGenerator> random) {
@@ -199,7 +202,7 @@ public final class ObjectService {
         ChecksumAlgorithm named = body.expected().algorithm().orElse(null);
         checksums.requireStorable(named);
         ChecksumAlgorithm algorithm = named == null ? ChecksumAlgorithm.DEFAULT : named;
-        adopted.learn(object.bucket(), List.of(object.key()));
+        beginWrite(object.bucket(), object.key());
         ingest.checkEarly(object, length);
         try {
             return ingest.receive(
@@ -218,9 +221,27 @@ public final class ObjectService {
         }
     }
 
+    private void beginWrite(Bucket bucket, String key) throws RequestException {
+        beginWrite(bucket, List.of(key), List.of());
+    }
+
+    /**
+     * Prepares a write. A bucket that adopts another store fetches the bytes of the sources from it, and learns its versions of the written
+     * keys, so that conditions and locks apply to them. In any other bucket, this only checks the version ids of the sources.
+     */
+    private void beginWrite(Bucket bucket, List<String> keys, List<Source> sources) throws RequestException {
+        for (Source source : sources) {
+            ObjectLookup.requireKnown(metadata, bucket, source.version());
+            lookup.fetch(bucket, source.key(), source.version());
+        }
+        if (!keys.isEmpty()) {
+            adopted.learn(bucket, keys);
+        }
+    }
+
     /** Refuses a write that would be refused now, without storing anything. Returns a number of bytes that would be accepted too. */
     public long room(NewObject object, UploadCheck check) throws RequestException {
-        adopted.learn(object.bucket(), List.of(object.key()));
+        beginWrite(object.bucket(), object.key());
         ingest.checkEarly(object, -1);
         long room = ingest.room(object, check);
         uploads.requireWritable(object.bucket(), object.key());
@@ -231,7 +252,7 @@ public final class ObjectService {
     public Committed<CompleteReply> append(NewObject object, IncomingBody body, AppendRules rules)
             throws RequestException, IOException {
         checksums.requireStorable(body.expected().algorithm().orElse(null));
-        lookup.fetch(object.bucket(), object.key(), VersionSelector.LATEST);
+        beginWrite(object.bucket(), List.of(), List.of(new Source(object.key(), VersionSelector.LATEST)));
         return appender.append(object, body, rules);
     }
 
@@ -258,7 +279,7 @@ public final class ObjectService {
     private Optional<Copied<ObjectCopy, PutReply>> copy(ObjectCopy copy, Replan<ObjectCopy> replan, boolean quick)
             throws RequestException, IOException {
         checksums.requireStorable(copy.algorithm());
-        adopted.learn(copy.target().bucket(), List.of(copy.target().key()));
+        beginWrite(copy.target().bucket(), copy.target().key());
         return copies.copy(copy, replan, quick);
     }
 
@@ -302,11 +323,12 @@ public final class ObjectService {
     public Optional<CompleteReply> compose(NewObject object, List<ComposeSource> sources) throws RequestException {
         EventHolds.requireStorable(metadata, object.attributes());
         Bucket bucket = object.bucket();
-        for (ComposeSource source : sources) {
-            ObjectLookup.requireKnown(metadata, bucket, source.version());
-            lookup.fetch(bucket, source.key(), source.version());
-        }
-        adopted.learn(bucket, List.of(object.key()));
+        beginWrite(
+                bucket,
+                List.of(object.key()),
+                sources.stream()
+                        .map(source -> new Source(source.key(), source.version()))
+                        .toList());
         try {
             return inOnePartition(
                     bucket,
@@ -325,8 +347,7 @@ public final class ObjectService {
      */
     public Optional<PutReply> rename(Rename rename) throws RequestException {
         Bucket bucket = rename.bucket();
-        lookup.fetch(bucket, rename.source(), VersionSelector.LATEST);
-        adopted.learn(bucket, List.of(rename.key()));
+        beginWrite(bucket, List.of(rename.key()), List.of(new Source(rename.source(), VersionSelector.LATEST)));
         try {
             return inOnePartition(
                     bucket,
@@ -365,7 +386,7 @@ public final class ObjectService {
             throws RequestException {
         EventHolds.requireStorable(metadata, change);
         ObjectLookup.requireKnown(metadata, bucket, target);
-        adopted.learn(bucket, List.of(key));
+        beginWrite(bucket, key);
         boolean pinned = asked instanceof VersionSelector.Latest && !target.equals(asked);
         boolean ifCurrent = pinned && metadata.hasReached(KnownVersions.RELEASE_0_3);
         try {
@@ -387,7 +408,7 @@ public final class ObjectService {
     /** Deletes an object or a version. Deleting a missing one succeeds. */
     public DeleteReply delete(Bucket bucket, DeleteTarget target) throws RequestException {
         ObjectLookup.requireKnown(metadata, bucket, target.version());
-        adopted.learn(bucket, List.of(target.key()));
+        beginWrite(bucket, target.key());
         try {
             DeleteReply reply = submitDeletion(bucket, target);
             if (reply.refusal() != null) {
@@ -411,7 +432,7 @@ public final class ObjectService {
         for (DeleteTarget target : targets) {
             ObjectLookup.requireKnown(metadata, bucket, target.version());
         }
-        adopted.learn(bucket, targets.stream().map(DeleteTarget::key).distinct().toList());
+        beginWrite(bucket, targets.stream().map(DeleteTarget::key).distinct().toList(), List.of());
         DeleteReply[] replies = new DeleteReply[targets.size()];
         List<Integer> indexes = IntStream.range(0, targets.size()).boxed().toList();
         try {
