@@ -1,6 +1,8 @@
 package io.coffer.gateway;
 
 import static io.coffer.gateway.core.http.FrontEnd.firstOf;
+import static io.coffer.gateway.core.http.FrontEnd.under;
+import static io.coffer.gateway.core.http.FrontEnd.when;
 
 import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.access.auth.Authorizer;
@@ -42,9 +44,11 @@ import io.coffer.gateway.core.host.BucketHost;
 import io.coffer.gateway.core.host.HostRouter;
 import io.coffer.gateway.core.http.ExchangeHandler;
 import io.coffer.gateway.core.http.FrontEnd;
+import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.switches.SigV2;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.ObjectServer;
+import io.coffer.gateway.feature.delivery.link.LinkPath;
 import io.coffer.gateway.feature.inspect.RecentRequests;
 import io.coffer.gateway.feature.replication.link.ReplicaReceiver;
 import io.coffer.gateway.feature.replication.pair.PairedReplicas;
@@ -106,24 +110,39 @@ final class ApiLayer {
         serving = serving();
         admin = admin();
         DeliveryHost delivery = delivery();
-        FrontEnd challenges = new AcmeChallenges(features.acme);
         HostRouter sites = sites(delivery);
-        FrontEnd links = new LinksAtS3(access.hosts, delivery);
         MinioRequests minio = minio();
-        FrontEnd iamAndSts = iamAndSts();
         FrontEnd keystone = new KeystoneService(ids, access.identities, swift::urlOf, access.audit, parts.clock());
         FrontEnd sessionS3 = new SessionS3(s3, access.browsers);
 
-        s3Address = firstOf(
-                        challenges,
-                        sites,
-                        links,
-                        minio::answerHealth,
-                        httpsOnly(minio::answerAdmin, pair(false), iamAndSts))
-                .before(s3);
+        FrontEnd challenges = under(AcmeChallenges.PREFIX, new AcmeChallenges(features.acme));
+        FrontEnd iamAndSts = when(RequestHead::isAtRoot, iamAndSts());
+        // A request that meets none of these conditions goes to S3 without entering a front end.
+        FrontEnd besideS3 = firstOf(
+                challenges,
+                when(_ -> hasSites(), sites),
+                when(head -> LinkPath.AtS3.isMeant(head.target()), new LinksAtS3(access.hosts, delivery)),
+                under(MinioRequests.HEALTH_PREFIX, minio::answerHealth),
+                httpsOnly(
+                        under(MinioAdmin.PREFIX, minio::answerAdmin),
+                        under(PairService.PREFIX, pair(false)),
+                        iamAndSts));
+        s3Address = besideS3.before(s3);
         sitesAddress = challenges.before(sites.withoutS3());
-        adminAddress = firstOf(challenges, pair(true), iamAndSts, new ConsoleFiles("/console"), sessionS3, keystone)
+        adminAddress = firstOf(
+                        challenges,
+                        under(PairService.PREFIX, pair(true)),
+                        iamAndSts,
+                        new ConsoleFiles("/console"),
+                        sessionS3,
+                        keystone)
                 .before(admin);
+    }
+
+    /** Any gateway can add a host template or a custom domain at any time, so every request asks. */
+    private boolean hasSites() {
+        return access.hosts.names().hasSites()
+                || !features.domains.watch().hosts().isEmpty();
     }
 
     private FrontEnd httpsOnly(FrontEnd... protocols) {
@@ -155,7 +174,8 @@ final class ApiLayer {
                         access.audit,
                         features.accessLogs,
                         access.shares,
-                        metering),
+                        metering,
+                        systemFiles()::around),
                 operations());
     }
 
@@ -180,12 +200,15 @@ final class ApiLayer {
                 new ReplicaReceiver(features.replications.site()),
                 features.searches,
                 parts.random()));
-        SystemFiles files = new SystemFiles(
+        return catalog.operations();
+    }
+
+    private SystemFiles systemFiles() {
+        return new SystemFiles(
                 store.metadata,
                 store.bucketService,
                 access.profileChanges::ofOperators,
                 bucket -> UsableSpace.of(store.maps.get(), store.writer.policyOf(bucket)));
-        return catalog.operations().stream().map(files::around).toList();
     }
 
     private SwiftService swift() {

@@ -146,20 +146,19 @@ public final class Request {
         return new Request(method, object, QueryParameters.EMPTY, headers, null, null, null);
     }
 
-    /**
-     * Returns the request in which a plain plus is a plus, and no space, in the key that is read: that of a GET or HEAD, or the source of a copy.
-     * It has to be authenticated again. Null if there is no such plus.
-     */
-    public @Nullable Request withPlusKept() {
-        if (!(target() instanceof Target.ObjectTarget)) {
-            return null;
-        }
-        boolean reads = method.equals("GET") || method.equals("HEAD");
-        String read = reads ? rawPath() : headers.first(CopySource.HEADER);
-        if (read == null || read.indexOf('+') < 0) {
-            return null;
-        }
-        String path = reads ? UriEncoding.decode(escapePlus(read)).orElseThrow() : path();
+    /** Whether there is a plain plus in the key that is read: that of a GET or HEAD, or the source of a copy. */
+    public boolean readsKeyWithPlus() {
+        String read = isRead() ? rawPath() : headers.first(CopySource.HEADER);
+        return target() instanceof Target.ObjectTarget && read != null && read.indexOf('+') >= 0;
+    }
+
+    private boolean isRead() {
+        return method.equals("GET") || method.equals("HEAD");
+    }
+
+    /** Returns the request in which that plus is a plus, and no space. It has to be authenticated again. */
+    public Request withPlusKept() {
+        String path = isRead() ? UriEncoding.decode(escapePlus(rawPath())).orElseThrow() : path();
         Address kept = new Address(Target.of(path, hostBucket()), path, rawPath(), hostMatch(), Reading.PLUS_KEPT);
         return new Request(method, kept, query, headers, null, null, null);
     }

@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 public final class MinioAdmin implements ExchangeHandler {
     private static final Logger LOG = LoggerFactory.getLogger(MinioAdmin.class);
 
-    static final String PREFIX = "/minio/admin/";
+    public static final String PREFIX = "/minio/admin/";
     private static final String SERVICE = "s3";
 
     /** {@code mc} uses the first and newer libraries the second. They have the same calls. */

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * would not obey. It names no region, or its signer has no such bucket to address. Thread-safe.
  */
 public final class MinioRequests {
-    private static final String HEALTH = "/minio/health/";
+    public static final String HEALTH_PREFIX = "/minio/health/";
 
     /** {@code KEY/DATE/REGION/s3/aws4_request} with nothing for the region. */
     private static final Pattern NO_REGION = Pattern.compile("Credential=[^,\\s]{1,256}/[0-9]{8}//s3/aws4_request");
@@ -45,10 +45,10 @@ public final class MinioRequests {
         this.readiness = readiness;
     }
 
-    /** The {@link FrontEnd} of the health routes. */
+    /** The {@link FrontEnd} of the health routes, under {@link #HEALTH_PREFIX}. */
     public boolean answerHealth(Exchange exchange) {
         RequestHead head = exchange.head();
-        if (!head.target().startsWith(HEALTH) || inPathStyle(head) == null) {
+        if (inPathStyle(head) == null) {
             return false;
         }
         Optional<ResponseHead> health = health(head);
@@ -56,10 +56,9 @@ public final class MinioRequests {
         return health.isPresent();
     }
 
-    /** The {@link FrontEnd} of the admin protocol. */
+    /** The {@link FrontEnd} of the admin protocol, under {@link MinioAdmin#PREFIX}. */
     public boolean answerAdmin(Exchange exchange) {
-        RequestHead head = exchange.head();
-        Request request = head.target().startsWith(MinioAdmin.PREFIX) ? inPathStyle(head) : null;
+        Request request = inPathStyle(exchange.head());
         if (request == null || !(lacksRegion(request) || ofNoBucket.test(request))) {
             return false;
         }

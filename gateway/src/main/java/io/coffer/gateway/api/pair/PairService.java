@@ -39,7 +39,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks that a FULL operator has signed a call of the other site, and passes it on. Thread-safe.
+ * Checks that a FULL operator has signed a call of the other site under {@link #PREFIX}, and passes it on. Thread-safe.
  *
  * @param atAdminAddress whether a pairing may start here. It hands out all secrets, so an operator's key must not be enough at the S3 address
  */
@@ -55,6 +55,8 @@ public record PairService(
         implements FrontEnd {
     private static final Logger LOG = LoggerFactory.getLogger(PairService.class);
 
+    public static final String PREFIX = PairedPeer.PATH + '?';
+
     /** A policy that denies this action denies both halves of a pairing. */
     private static final String ACTION = "admin:StartPair";
 
@@ -63,10 +65,7 @@ public record PairService(
     @Override
     public boolean answer(Exchange exchange) {
         RequestHead head = exchange.head();
-        String label =
-                head.target().startsWith(PairedPeer.PATH + '?') && head.method().equals("POST")
-                        ? head.headers().first(PairedPeer.HEADER)
-                        : null;
+        String label = head.method().equals("POST") ? head.headers().first(PairedPeer.HEADER) : null;
         if (label == null) {
             return false;
         }

@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.s3;
 
-import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Origin;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Operation;
@@ -14,12 +13,8 @@ import java.io.IOException;
 final class Attribution {
     private Attribution() {}
 
-    /** Runs an operation. A bucket without a change log costs nothing. */
+    /** Runs an operation in a bucket that has a change log. */
     static S3Response handle(Operation operation, Request request) throws RequestException, IOException {
-        Bucket bucket = request.authorizedBucket();
-        if (bucket == null || !bucket.settings().hasChangeLog()) {
-            return operation.handle(request);
-        }
         Origin origin = new Origin(
                 operation.spec().name(),
                 principal(request),

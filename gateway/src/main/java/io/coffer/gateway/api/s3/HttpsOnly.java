@@ -9,7 +9,7 @@ import io.coffer.gateway.core.switches.SwitchSource;
 
 /**
  * Withholds plain HTTP from protocols that share the S3 address, such as IAM, if the cluster accepts only HTTPS. Such a request goes on to
- * S3, which refuses it like any other.
+ * S3, which refuses it like any other. The check also refreshes the cluster's switches before S3 reads the request's host name.
  */
 public record HttpsOnly(SwitchSource switches, FrontEnd protocols) implements FrontEnd {
     @Override

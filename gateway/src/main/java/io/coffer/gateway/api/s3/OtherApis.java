@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Recognises the requests of other APIs that arrive at the S3 address and look like S3, so that none is taken for an S3 operation. */
 final class OtherApis {
-    private static final String CONTROL = "/v20180820/";
+    static final String CONTROL = "/v20180820/";
     private static final String BUCKET_TAGS = CONTROL + "tags/arn:aws:s3:::";
     private static final String REPLICATION = "MinIO's control of replication";
     private static final String QUALITY_OF_SERVICE = "MinIO's quality of service";
@@ -46,14 +46,11 @@ final class OtherApis {
     private OtherApis() {}
 
     /**
-     * Marks a call of S3 Control. Its path alone could be an object in a bucket named {@code v20180820}, but no client of S3 sends its headers.
+     * Marks a call of S3 Control under {@link #CONTROL}. Its path alone could be an object in a bucket named {@code v20180820}, but no client of S3 sends its headers.
      * The target is the bucket whose tags are meant, and the service for any other call.
      */
     static Request recognize(Request parsed) {
         String path = parsed.path();
-        if (!path.startsWith(CONTROL)) {
-            return parsed;
-        }
         String account = parsed.headers().first(ResourceTags.ACCOUNT);
         if (account == null && !parsed.headers().contains("x-amz-outpost-id")) {
             return parsed;

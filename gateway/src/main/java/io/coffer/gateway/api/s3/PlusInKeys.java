@@ -29,15 +29,16 @@ final class PlusInKeys {
 
     private PlusInKeys() {}
 
+    /** Answers a request that {@linkplain Request#readsKeyWithPlus reads a key with a plus}. */
     static S3Response answer(Request parsed, CountedBody body, Outcome outcome, Attempt attempt)
             throws RequestException, IOException {
         try {
             return attempt.answer(parsed);
         } catch (RequestException first) {
-            Request withPlus = NOT_FOUND.contains(first.error()) ? parsed.withPlusKept() : null;
-            if (withPlus == null || !body.rewind()) {
+            if (!NOT_FOUND.contains(first.error()) || !body.rewind()) {
                 throw first;
             }
+            Request withPlus = parsed.withPlusKept();
             AccessQuestion asked = outcome.question();
             outcome.parsed(withPlus);
             try {

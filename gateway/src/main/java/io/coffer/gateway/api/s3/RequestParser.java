@@ -14,7 +14,7 @@ public final class RequestParser {
     }
 
     public Request parse(String method, String target, Headers headers) throws RequestException {
-        return OtherApis.recognize(
-                Request.parseAt(hosts.names().match(headers.first("host")), method, target, headers));
+        Request parsed = Request.parseAt(hosts.names().match(headers.first("host")), method, target, headers);
+        return parsed.path().startsWith(OtherApis.CONTROL) ? OtherApis.recognize(parsed) : parsed;
     }
 }

@@ -7,7 +7,6 @@ import io.coffer.common.trace.Span;
 import io.coffer.common.trace.TraceParent;
 import io.coffer.common.trace.Tracing;
 import io.coffer.common.trace.Work;
-import io.coffer.gateway.access.form.FormUpload;
 import io.coffer.gateway.access.meter.MeteredExchange;
 import io.coffer.gateway.access.meter.Metering;
 import io.coffer.gateway.access.meter.RequestClass;
@@ -19,12 +18,12 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.access.request.SenderCheck;
-import io.coffer.gateway.access.request.Subresources;
 import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
+import io.coffer.gateway.api.s3.operation.SystemFiles;
 import io.coffer.gateway.api.s3.operation.bucket.NewBucketName;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.AuditLog;
@@ -47,8 +46,6 @@ import io.coffer.gateway.feature.accesslog.AccessLog;
 import io.coffer.gateway.feature.cors.Cors;
 import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.BucketDocuments;
-import io.coffer.gateway.store.payload.ObjectBody;
-import io.coffer.gateway.store.payload.PayloadCheck;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -99,6 +96,7 @@ public final class S3Service implements ExchangeHandler, Measured {
     private final Admission admission;
     private final BodyPolicies bodies;
     private final Metering metering;
+    private final UnaryOperator<Operation> systemFiles;
     private final UnaryOperator<Operation> variation;
 
     /** Decodes a request's head. */
@@ -107,7 +105,11 @@ public final class S3Service implements ExchangeHandler, Measured {
         Request parse(String method, String target, Headers headers) throws RequestException;
     }
 
-    /** The dependencies of the pipeline. */
+    /**
+     * The dependencies of the pipeline.
+     *
+     * @param systemFiles lets an operation serve the {@link SystemFiles}
+     */
     public record Parts(
             RequestIds ids,
             SenderCheck senders,
@@ -119,7 +121,8 @@ public final class S3Service implements ExchangeHandler, Measured {
             AuditLog audit,
             AccessLog accessLog,
             Shares shares,
-            Metering metering) {}
+            Metering metering,
+            UnaryOperator<Operation> systemFiles) {}
 
     /** @throws IllegalArgumentException if two of the operations could answer the same request */
     public S3Service(S3Settings settings, Parts parts, List<? extends Operation> operations) {
@@ -127,6 +130,7 @@ public final class S3Service implements ExchangeHandler, Measured {
         this.variation = UnaryOperator.identity();
         this.ids = parts.ids();
         this.metering = parts.metering();
+        this.systemFiles = parts.systemFiles();
         this.parser = new RequestParser(new Hosts(parts.switches(), settings.baseDomains()))::parse;
         this.senders = parts.senders();
         this.routes = new RouteTable(operations);
@@ -154,6 +158,7 @@ public final class S3Service implements ExchangeHandler, Measured {
         this.metrics = shared.metrics;
         this.ids = shared.ids;
         this.metering = shared.metering;
+        this.systemFiles = shared.systemFiles;
         this.routes = shared.routes;
         this.access = shared.access;
         this.buckets = shared.buckets;
@@ -343,11 +348,13 @@ public final class S3Service implements ExchangeHandler, Measured {
             return cors.preflight(head.headers(), parsed.target(), parsed.tenant(Identity.ANONYMOUS));
         }
         outcome.answeredWith(cors.headers(parsed, Identity.ANONYMOUS));
-        if (parsed.target() instanceof Target.ObjectTarget || isForm(parsed)) {
+        if (parsed.target() instanceof Target.ObjectTarget || Forms.isForm(parsed)) {
             body.keep();
         }
         OtherApis.refuseMissing(parsed);
-        return PlusInKeys.answer(parsed, body, outcome, read -> serve(read, exchange, body, place, outcome));
+        return parsed.readsKeyWithPlus()
+                ? PlusInKeys.answer(parsed, body, outcome, read -> serve(read, exchange, body, place, outcome))
+                : serve(parsed, exchange, body, place, outcome);
     }
 
     private S3Response serve(
@@ -359,7 +366,7 @@ public final class S3Service implements ExchangeHandler, Measured {
             // Only the key has told in which tenant the bucket is.
             outcome.answeredWith(cors.headers(parsed, request.identity()));
         }
-        Operation operation = audit.watch(variation.apply(route(parsed)), request, outcome);
+        Operation operation = withSpecialCases(route(parsed), request, outcome);
         OperationSpec spec = operation.spec();
         outcome.routed(spec.name());
         Target target = request.target();
@@ -392,69 +399,32 @@ public final class S3Service implements ExchangeHandler, Measured {
             if (!body.rewind()) {
                 throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
             }
-            Request again = isForm(parsed) ? authenticate(parsed, exchange.peer(), body, place, outcome) : request;
+            Request again =
+                    Forms.isForm(parsed) ? authenticate(parsed, exchange.peer(), body, place, outcome) : request;
             return perform(operation, again, found, body, place, outcome);
         }
     }
 
-    /** Whether the request can only be an upload by an HTML form. */
-    private static boolean isForm(Request request) {
-        return request.method().equals("POST")
-                && request.target() instanceof Target.BucketTarget
-                && !request.isControlCall()
-                && Subresources.in(request.query()).isEmpty();
+    /**
+     * Wraps the operation for the keys of Veeam's system files, for the request of another protocol, and for an administrative change. Any
+     * other request runs the operation of its route.
+     */
+    private Operation withSpecialCases(Operation routed, Request request, Outcome outcome) {
+        Operation operation = SystemFiles.isNamedBy(request.target()) ? systemFiles.apply(routed) : routed;
+        return audit.watch(variation.apply(operation), request, outcome);
     }
 
     private Request authenticate(
             Request parsed, ClientInfo peer, CountedBody body, Admission.Place place, Outcome outcome)
             throws RequestException, IOException {
-        if (isForm(parsed)) {
-            return authenticateForm(parsed, peer, body, place, outcome);
+        if (Forms.isForm(parsed)) {
+            return new Forms(senders, gate, buckets).authenticate(parsed, peer, body, place, outcome);
         }
         long now = outcome.ids().nowMillis();
         Authentication sender = senders.authenticate(parsed, now);
         outcome.authenticated(sender.identity());
         place.sentBy(sender.identity());
         return gate.ofSender(parsed.authenticated(outcome.ids().requestId(), sender, peer, now), outcome);
-    }
-
-    /**
-     * A form says in its body who sends it and for which key, so its fields, whose length is bounded, are read first. The result looks like
-     * any request that writes an object, with the fields as its headers and the file as its body.
-     */
-    private Request authenticateForm(
-            Request parsed, ClientInfo peer, CountedBody body, Admission.Place place, Outcome outcome)
-            throws RequestException, IOException {
-        place.readForm();
-        FormUpload form = FormUpload.open(parsed.headers(), body);
-        Request upload = parsed.withKey(form.key());
-        outcome.parsed(upload);
-        long now = outcome.ids().nowMillis();
-        Identity identity = senders.authenticateForm(parsed, form.fields(), now);
-        outcome.authenticated(identity);
-        place.sentBy(identity);
-        place.work();
-        ObjectBody file = switch (identity) {
-            case Identity.Anonymous() -> form.file();
-            case Identity.Signed _ -> signedFile(form, parsed, identity, now);
-        };
-        Authentication sender = new Authentication(identity, PayloadCheck.UNSIGNED, form.headers(parsed.headers()));
-        return gate.ofSender(upload.authenticated(outcome.ids().requestId(), sender, peer, now), outcome)
-                .withBody(file);
-    }
-
-    /** A form's policy names its bucket as the signer's own policies do, so that it holds for all spellings, and in no other tenant. */
-    private ObjectBody signedFile(FormUpload form, Request parsed, Identity signer, long now) throws RequestException {
-        Bucket bucket;
-        try {
-            bucket = buckets.getCached(parsed.bucket(), parsed.tenant(signer));
-        } catch (RequestException e) {
-            if (e.error() != RequestError.NO_SUCH_BUCKET) {
-                throw e;
-            }
-            return form.file(parsed.bucket(), now);
-        }
-        return form.file(bucket.nameIn(signer.tenant()), bucket.anyCase(), now);
     }
 
     /** Authorises and runs the operation, both with the same view of the bucket. */
@@ -518,9 +488,11 @@ public final class S3Service implements ExchangeHandler, Measured {
     private S3Response operate(Operation operation, Request decided, AccessQuestion question, CountedBody body)
             throws RequestException, IOException {
         Request request = decided;
+        Bucket bucket = decided.authorizedBucket();
+        boolean hasChangeLog = bucket != null && bucket.settings().hasChangeLog();
         for (int decisions = 1; ; decisions++) {
             try {
-                return Attribution.handle(operation, request);
+                return hasChangeLog ? Attribution.handle(operation, request) : operation.handle(request);
             } catch (RequestException e) {
                 boolean again = e.error() == RequestError.SERVICE_UNAVAILABLE
                         && !request.permit().equals(Permit.ANY)

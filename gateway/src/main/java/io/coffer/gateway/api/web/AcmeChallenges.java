@@ -13,13 +13,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers the HTTP challenges of ACME at any host name. It takes only the random token of an open challenge, so objects under the same
- * prefix stay reachable. Thread-safe.
+ * Answers the HTTP challenges of ACME under {@link #PREFIX}, at any host name. It takes only the random token of an open challenge, so
+ * objects under the same prefix stay reachable. Thread-safe.
  */
 public final class AcmeChallenges implements FrontEnd {
     private static final Logger LOG = LoggerFactory.getLogger(AcmeChallenges.class);
 
-    private static final String PREFIX = "/.well-known/acme-challenge/";
+    public static final String PREFIX = "/.well-known/acme-challenge/";
+
     private static final ResponseHead FOUND =
             new ResponseHead(200, Headers.of("Content-Type", "text/plain", "Cache-Control", "no-store"));
 
@@ -32,7 +33,7 @@ public final class AcmeChallenges implements FrontEnd {
     @Override
     public boolean answer(Exchange exchange) {
         RequestHead head = exchange.head();
-        if (!head.target().startsWith(PREFIX) || !head.method().equals("GET")) {
+        if (!head.method().equals("GET")) {
             return false;
         }
         try {

@@ -31,9 +31,6 @@ public final class LinksAtS3 implements FrontEnd {
     @Override
     public boolean answer(Exchange exchange) {
         String target = exchange.head().target();
-        if (!LinkPath.AtS3.isMeant(target)) {
-            return false;
-        }
         HostMatch host = hosts.names().match(exchange.head().headers().first("host"));
         if (host.bucket() != null) {
             // At a bucket's own host name, the path is a key.

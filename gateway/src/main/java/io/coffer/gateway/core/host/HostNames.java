@@ -16,10 +16,12 @@ import org.jspecify.annotations.Nullable;
 public final class HostNames {
 
     private final HostPattern[] patterns;
+    private final boolean hasSites;
 
     private HostNames(List<HostPattern> patterns) {
         this.patterns =
                 patterns.stream().sorted(HostPattern.MOST_SPECIFIC_FIRST).toArray(HostPattern[]::new);
+        this.hasSites = patterns.stream().anyMatch(pattern -> pattern.kind() != HostMatch.Kind.S3);
     }
 
     /**
@@ -83,6 +85,11 @@ public final class HostNames {
                         .formatted(pattern.text(), HostTemplate.source(other), HostTemplate.source(pattern.kind())));
             }
         }
+    }
+
+    /** Whether any name is that of a delivery host or a website. */
+    public boolean hasSites() {
+        return hasSites;
     }
 
     /** The names that a certificate needs for these hosts, as far as a wildcard in the first label can stand for them. */

@@ -1,5 +1,7 @@
 package io.coffer.gateway.core.http;
 
+import java.util.function.Predicate;
+
 /** A protocol that shares its address with others. It answers the requests that it recognises and leaves the rest. */
 @FunctionalInterface
 public interface FrontEnd {
@@ -16,6 +18,16 @@ public interface FrontEnd {
             }
             return false;
         };
+    }
+
+    /** Offers the front end only the requests that meet a condition. */
+    static FrontEnd when(Predicate<RequestHead> condition, FrontEnd frontEnd) {
+        return exchange -> condition.test(exchange.head()) && frontEnd.answer(exchange);
+    }
+
+    /** Offers the front end only the requests whose target, as it was sent, begins with a prefix. */
+    static FrontEnd under(String prefix, FrontEnd frontEnd) {
+        return when(head -> head.target().startsWith(prefix), frontEnd);
     }
 
     /** Returns a handler that passes the remaining requests to {@code fallback}. */

@@ -23,4 +23,9 @@ public record RequestHead(
         int query = target.indexOf('?');
         return query < 0 ? target : target.substring(0, query);
     }
+
+    /** Whether the path is a single slash. */
+    public boolean isAtRoot() {
+        return target.equals("/") || target.startsWith("/?");
+    }
 }

@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -170,7 +171,8 @@ final class StoredCallersMatrixTest extends IdentityFixture {
                         AuditLog.NONE,
                         AccessLog.NONE,
                         Shares.standard(),
-                        new TestMetering().build()),
+                        new TestMetering().build(),
+                        UnaryOperator.identity()),
                 operations);
         assertThat(operations).hasSizeGreaterThan(50);
         for (Sender sender : senders()) {

@@ -27,7 +27,9 @@ final class MinioRequestsTest {
             _ -> false,
             Hosts.ofDomains(List.of("s3.example.com")),
             () -> notReady);
-    private final ExchangeHandler requests = FrontEnd.firstOf(minio::answerHealth, minio::answerAdmin)
+    private final ExchangeHandler requests = FrontEnd.firstOf(
+                    FrontEnd.under(MinioRequests.HEALTH_PREFIX, minio::answerHealth),
+                    FrontEnd.under(MinioAdmin.PREFIX, minio::answerAdmin))
             .before(exchange -> reachedS3.add(exchange.head().target()));
 
     private FakeExchange run(String method, String target, String... headers) {

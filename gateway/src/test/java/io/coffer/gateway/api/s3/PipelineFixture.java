@@ -44,6 +44,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
 
 /** A pipeline over operations that only remember they were reached, with two accounts and their buckets. */
 final class PipelineFixture implements AutoCloseable {
@@ -134,7 +135,8 @@ final class PipelineFixture implements AutoCloseable {
                         audited::add,
                         AccessLog.NONE,
                         Shares.of(settings.maxConnections(), _ -> ""),
-                        metering.build(patience)),
+                        metering.build(patience),
+                        UnaryOperator.identity()),
                 operations);
     }
 

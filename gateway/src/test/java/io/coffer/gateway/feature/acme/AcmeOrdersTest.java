@@ -10,6 +10,7 @@ import io.coffer.common.io.RealFileSystem;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.api.web.AcmeChallenges;
 import io.coffer.gateway.core.host.Hosts;
+import io.coffer.gateway.core.http.FrontEnd;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.TlsIdentity;
 import io.coffer.gateway.core.outbound.Outbound;
@@ -204,7 +205,7 @@ final class AcmeOrdersTest extends AcmeFixture {
     void onlyTheTokenOfAnOpenChallengeIsAnswered() throws Exception {
         PendingOrder order = new PendingOrder("", "", false, "token.thumbprint", 0);
         ledger.update(state -> state.with(List.of(AcmeCertificate.wanted(A, now).with(order))));
-        AcmeChallenges challenges = new AcmeChallenges(acme());
+        FrontEnd challenges = FrontEnd.under(AcmeChallenges.PREFIX, new AcmeChallenges(acme()));
         String prefix = "/.well-known/acme-challenge/";
         group.forgetCalls();
         assertThat(challenges.answer(request("GET", "/bucket" + prefix + "token")))

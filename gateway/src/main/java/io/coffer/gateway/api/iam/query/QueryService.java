@@ -37,8 +37,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The front end of IAM and STS. It reads the parameters, finds the action, authenticates, waits for a turn, runs the action and sends its
- * answer. Thread-safe; each request runs on a virtual thread of its own.
+ * The front end of IAM and STS, at the root path. It reads the parameters, finds the action, authenticates, waits for a turn, runs the
+ * action and sends its answer. Thread-safe; each request runs on a virtual thread of its own.
  */
 public final class QueryService implements FrontEnd {
     private static final Logger LOG = LoggerFactory.getLogger(QueryService.class);

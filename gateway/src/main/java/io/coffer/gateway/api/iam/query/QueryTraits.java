@@ -17,14 +17,11 @@ final class QueryTraits {
     private QueryTraits() {}
 
     /**
-     * Whether the request may be one of the query protocol. With a bucket in the host name, {@code GET /} lists it and
+     * Whether a request for the root path may be one of the query protocol. With a bucket in the host name, {@code GET /} lists it and
      * {@code POST /?delete} deletes from it, whatever their content type is, so the path alone does not tell.
      */
     static boolean mayBeQuery(RequestHead head) {
         String target = head.target();
-        if (!target.equals("/") && !target.startsWith("/?")) {
-            return false;
-        }
         return switch (head.method()) {
             case "GET" -> {
                 // Every listing of a bucket in the host name comes by here, so its signature is looked at only once.

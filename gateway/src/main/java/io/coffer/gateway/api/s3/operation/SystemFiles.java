@@ -70,6 +70,12 @@ public final class SystemFiles {
         this.space = space;
     }
 
+    /** Whether the target has the key of one of these files, which its bucket may not have. */
+    public static boolean isNamedBy(Target target) {
+        return target instanceof Target.ObjectTarget(String _, String key)
+                && (key.equals(SYSTEM) || key.equals(CAPACITY));
+    }
+
     /** Whether a read gets one of these files. One that names a version gets a stored object, which may have the same key. */
     public static boolean isMadeFor(Request request) {
         return isOne(request) && !request.query().contains("versionId");
@@ -77,9 +83,7 @@ public final class SystemFiles {
 
     /** Whether the request is about one of these files, in a bucket that has them. */
     private static boolean isOne(Request request) {
-        return request.switches().get(Switch.SOSAPI)
-                && request.target() instanceof Target.ObjectTarget(String _, String key)
-                && (key.equals(SYSTEM) || key.equals(CAPACITY));
+        return request.switches().get(Switch.SOSAPI) && isNamedBy(request.target());
     }
 
     /** The operation, which also serves these files in the buckets that have them. */

@@ -27,7 +27,9 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.http.FrontEnd;
 import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.security.SecureRandom;
@@ -58,26 +60,28 @@ class QueryServiceTest {
             new SecretSealer(ClusterKey.make(new SecureRandom()).sealer(new SecureRandom()));
     private final List<AuditEvent> events = new ArrayList<>();
     private final List<Exchange> passedOn = new ArrayList<>();
-    private final ExchangeHandler handler = new QueryService(
-                    new QueryService.Parts(
-                            new RequestIds(clock, () -> random),
-                            new Authenticator(
-                                    AuthSettings.DEFAULT.ofAdmin(QueryService.SIGNING_SERVICES),
-                                    new ClusterCredentials(metadata, sealer, clock)),
-                            events::add,
-                            clock,
-                            Shares.standard()),
-                    List.of(
-                            QueryApi.iam(List.of(
-                                    QueryAction.reading("Echo", QueryServiceTest::echo),
-                                    QueryAction.changing("Change", call -> QueryResult.NONE),
-                                    QueryAction.reading("Stumble", call -> {
-                                        throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
-                                    }),
-                                    QueryAction.changing("Break", call -> {
-                                        throw new IllegalStateException("a detail for the log");
-                                    }))),
-                            QueryApi.sts(List.of(QueryAction.login("LogIn", QueryServiceTest::echo)))))
+    private final ExchangeHandler handler = FrontEnd.when(
+                    RequestHead::isAtRoot,
+                    new QueryService(
+                            new QueryService.Parts(
+                                    new RequestIds(clock, () -> random),
+                                    new Authenticator(
+                                            AuthSettings.DEFAULT.ofAdmin(QueryService.SIGNING_SERVICES),
+                                            new ClusterCredentials(metadata, sealer, clock)),
+                                    events::add,
+                                    clock,
+                                    Shares.standard()),
+                            List.of(
+                                    QueryApi.iam(List.of(
+                                            QueryAction.reading("Echo", QueryServiceTest::echo),
+                                            QueryAction.changing("Change", call -> QueryResult.NONE),
+                                            QueryAction.reading("Stumble", call -> {
+                                                throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+                                            }),
+                                            QueryAction.changing("Break", call -> {
+                                                throw new IllegalStateException("a detail for the log");
+                                            }))),
+                                    QueryApi.sts(List.of(QueryAction.login("LogIn", QueryServiceTest::echo))))))
             .before(passedOn::add);
     private final QueryClient client = new QueryClient(handler, clock, "iam");
 
