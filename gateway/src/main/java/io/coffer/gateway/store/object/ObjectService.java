@@ -35,6 +35,7 @@ import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.payload.DataKeys;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -222,7 +223,8 @@ public final class ObjectService {
     }
 
     private void beginWrite(Bucket bucket, String key) throws RequestException {
-        beginWrite(bucket, List.of(key), List.of());
+        // Unlike List.of(), this list allocates no iterator.
+        beginWrite(bucket, List.of(key), Collections.emptyList());
     }
 
     /**
