@@ -1,5 +1,5 @@
 /**
- * The shared parts of conversions to and from protobuf messages: identifiers, byte fields and parsing.
+ * The shared parts of conversions to and from protobuf messages: identifiers, byte fields, parsing, and the codecs that are derived from records.
  *
  * <p>May use: protobuf.
  */

@@ -1,5 +1,6 @@
 package io.coffer.common.metadata;
 
+import io.coffer.common.codec.EnvelopeField;
 import io.coffer.proto.metadata.QueryMessages;
 import java.nio.ByteBuffer;
 
@@ -11,6 +12,8 @@ public sealed interface Query<R extends Reply> permits SystemGroupQuery, BucketG
     /** Begins a listing that may be answered in several steps. */
     ByteBuffer BEGIN = ByteBuffer.allocate(0).asReadOnlyBuffer();
 
-    /** Sets the field of the envelope that stands for this query. */
-    void writeTo(QueryMessages.Query.Builder envelope);
+    /** Sets the field of the envelope that stands for this query. Override it only to write the codec by hand. */
+    default void writeTo(QueryMessages.Query.Builder envelope) {
+        EnvelopeField.of(getClass(), envelope.getDefaultInstanceForType()).write(this, envelope);
+    }
 }

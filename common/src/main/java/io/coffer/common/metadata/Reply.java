@@ -1,13 +1,16 @@
 package io.coffer.common.metadata;
 
+import io.coffer.common.codec.EnvelopeField;
 import io.coffer.proto.metadata.ReplyMessages;
 
 /** The result of a command or query. Each reply is a record in the package of its subject. */
 public interface Reply {
     Done DONE = new Done();
 
-    /** Sets the field of the envelope that stands for this reply. */
-    void writeTo(ReplyMessages.Reply.Builder envelope);
+    /** Sets the field of the envelope that stands for this reply. Override it only to write the codec by hand. */
+    default void writeTo(ReplyMessages.Reply.Builder envelope) {
+        EnvelopeField.of(getClass(), envelope.getDefaultInstanceForType()).write(this, envelope);
+    }
 
     /** Nothing to say. */
     record Done() implements Reply {

@@ -33,25 +33,8 @@ public sealed interface AccountQuery<R extends Reply> extends SystemGroupQuery<R
         }
     }
 
-    record ListAccounts() implements AccountQuery<AccountsReply> {
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getListAccountsBuilder();
-        }
-    }
+    record ListAccounts() implements AccountQuery<AccountsReply> {}
 
     /** @param account whose, or null for all */
-    record ListAccessKeys(@Nullable AccountId account) implements AccountQuery<AccessKeysReply> {
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            QueryMessages.ListAccessKeys.Builder m = envelope.getListAccessKeysBuilder();
-            if (account != null) {
-                m.setAccount(IdCodec.encode(account));
-            }
-        }
-
-        public static ListAccessKeys fromMessage(QueryMessages.ListAccessKeys m) {
-            return new ListAccessKeys(m.hasAccount() ? IdCodec.account(m.getAccount()) : null);
-        }
-    }
+    record ListAccessKeys(@Nullable AccountId account) implements AccountQuery<AccessKeysReply> {}
 }

@@ -1,8 +1,6 @@
 package io.coffer.common.metadata.bucket;
 
-import com.google.protobuf.ByteString;
 import io.coffer.common.codec.IdCodec;
-import io.coffer.common.codec.Messages;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Reply;
@@ -86,52 +84,16 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
     }
 
     /** Makes a CREATING bucket visible once its partitions are open. Idempotent. */
-    record ActivateBucket(BucketId bucket) implements BucketCommand<Reply.Done> {
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getActivateBucketBuilder().setBucket(bucket.value());
-        }
-
-        public static ActivateBucket fromMessage(CommandMessages.ActivateBucket m) {
-            return new ActivateBucket(new BucketId(m.getBucket()));
-        }
-    }
+    record ActivateBucket(BucketId bucket) implements BucketCommand<Reply.Done> {}
 
     /** Marks the intent to delete, before its partitions are closed. Idempotent. */
-    record BeginBucketDeletion(BucketId bucket) implements BucketCommand<Reply.Done> {
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getBeginBucketDeletionBuilder().setBucket(bucket.value());
-        }
-
-        public static BeginBucketDeletion fromMessage(CommandMessages.BeginBucketDeletion m) {
-            return new BeginBucketDeletion(new BucketId(m.getBucket()));
-        }
-    }
+    record BeginBucketDeletion(BucketId bucket) implements BucketCommand<Reply.Done> {}
 
     /** Takes the intent back, when a partition was not empty; its closed partitions have been reopened. A purge goes on. */
-    record CancelBucketDeletion(BucketId bucket) implements BucketCommand<Reply.Done> {
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getCancelBucketDeletionBuilder().setBucket(bucket.value());
-        }
-
-        public static CancelBucketDeletion fromMessage(CommandMessages.CancelBucketDeletion m) {
-            return new CancelBucketDeletion(new BucketId(m.getBucket()));
-        }
-    }
+    record CancelBucketDeletion(BucketId bucket) implements BucketCommand<Reply.Done> {}
 
     /** Marks the intent to delete a bucket with everything in it that isn't locked. Idempotent. */
-    record BeginPurge(BucketId bucket) implements BucketCommand<Reply.Done> {
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getBeginPurgeBuilder().setBucket(bucket.value());
-        }
-
-        public static BeginPurge fromMessage(CommandMessages.BeginPurge m) {
-            return new BeginPurge(new BucketId(m.getBucket()));
-        }
-    }
+    record BeginPurge(BucketId bucket) implements BucketCommand<Reply.Done> {}
 
     /**
      * Says how far a purge is. Unknown ones change nothing.
@@ -139,43 +101,15 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
      * @param ended that only locked versions are left: its partitions are open again, and so is the bucket then
      */
     record NotePurge(BucketId bucket, long versions, long bytes, long kept, boolean ended)
-            implements BucketCommand<Reply.Done> {
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.setNotePurge(CommandMessages.NotePurge.newBuilder()
-                    .setBucket(bucket.value())
-                    .setVersions(versions)
-                    .setBytes(bytes)
-                    .setKept(kept)
-                    .setEnded(ended));
-        }
-
-        public static NotePurge fromMessage(CommandMessages.NotePurge m) {
-            return new NotePurge(new BucketId(m.getBucket()), m.getVersions(), m.getBytes(), m.getKept(), m.getEnded());
-        }
-    }
+            implements BucketCommand<Reply.Done> {}
 
     /** Raises the {@link Bucket#deletionFence}, so that no deletion under way can finish. NO_SUCH_BUCKET during a purge. */
-    record FenceDeletions(BucketId bucket) implements BucketCommand<BucketReply> {
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getFenceDeletionsBuilder().setBucket(bucket.value());
-        }
-    }
+    record FenceDeletions(BucketId bucket) implements BucketCommand<BucketReply> {}
 
     /** Frees the name, after every partition was closed with this {@link Bucket#deletionFence}. INVALID_ARGUMENT if it has risen since. Idempotent. */
     record FinishBucketDeletion(BucketId bucket, long fence) implements BucketCommand<Reply.Done> {
         public FinishBucketDeletion(BucketId bucket) {
             this(bucket, 0);
-        }
-
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getFinishBucketDeletionBuilder().setBucket(bucket.value()).setFence(fence);
-        }
-
-        public static FinishBucketDeletion fromMessage(CommandMessages.FinishBucketDeletion m) {
-            return new FinishBucketDeletion(new BucketId(m.getBucket()), m.getFence());
         }
     }
 
@@ -246,40 +180,8 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
         public SetBucketDocument(BucketId bucket, DocumentKind kind, @Nullable ByteBuffer content) {
             this(bucket, kind, content, null);
         }
-
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            CommandMessages.SetBucketDocument.Builder m = CommandMessages.SetBucketDocument.newBuilder()
-                    .setBucket(bucket.value())
-                    .setKind(kind.toMessage());
-            if (content != null) {
-                m.setContent(Messages.wrap(content));
-            }
-            if (ifRevision != null) {
-                m.setIfRevision(ifRevision);
-            }
-            envelope.setSetBucketDocument(m);
-        }
-
-        public static SetBucketDocument fromMessage(CommandMessages.SetBucketDocument m) {
-            ByteString content = m.getContent();
-            return new SetBucketDocument(
-                    new BucketId(m.getBucket()),
-                    DocumentKind.fromMessage(m.getKind()),
-                    m.hasContent() ? content.asReadOnlyByteBuffer() : null,
-                    m.hasIfRevision() ? m.getIfRevision() : null);
-        }
     }
 
     /** Says that every partition has the settings of a revision, or later ones. Idempotent. */
-    record NoteSettingsApplied(BucketId bucket, long revision) implements BucketCommand<BucketReply> {
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getNoteSettingsAppliedBuilder().setBucket(bucket.value()).setRevision(revision);
-        }
-
-        public static NoteSettingsApplied fromMessage(CommandMessages.NoteSettingsApplied m) {
-            return new NoteSettingsApplied(new BucketId(m.getBucket()), m.getRevision());
-        }
-    }
+    record NoteSettingsApplied(BucketId bucket, long revision) implements BucketCommand<BucketReply> {}
 }

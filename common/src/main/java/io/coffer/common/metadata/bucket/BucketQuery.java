@@ -6,7 +6,6 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemGroupQuery;
 import io.coffer.proto.metadata.QueryMessages;
-import io.coffer.proto.metadata.RewriteMessages;
 import org.jspecify.annotations.Nullable;
 
 /** Queries about the names, settings, documents and purges of buckets. */
@@ -24,16 +23,7 @@ public sealed interface BucketQuery<R extends Reply> extends SystemGroupQuery<R>
     }
 
     /** The bucket with an id, in any state; NO_SUCH_BUCKET. It needs version 6 of the cluster. */
-    record GetBucketById(BucketId bucket) implements BucketQuery<BucketReply> {
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getGetBucketByIdBuilder().setBucket(bucket.value());
-        }
-
-        public static GetBucketById fromMessage(RewriteMessages.GetBucketById m) {
-            return new GetBucketById(new BucketId(m.getBucket()));
-        }
-    }
+    record GetBucketById(BucketId bucket) implements BucketQuery<BucketReply> {}
 
     /**
      * Buckets by name.
@@ -81,18 +71,8 @@ public sealed interface BucketQuery<R extends Reply> extends SystemGroupQuery<R>
     }
 
     /** Purges that are under way, and behind them those that have ended at locked versions; at most 1,000. */
-    record ListPurges() implements BucketQuery<PurgesReply> {
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getListPurgesBuilder();
-        }
-    }
+    record ListPurges() implements BucketQuery<PurgesReply> {}
 
     /** Only a cluster that has reached version 3 is sure to understand it. */
-    record GetDefaultPolicies() implements BucketQuery<DefaultPoliciesReply> {
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getGetDefaultPoliciesBuilder();
-        }
-    }
+    record GetDefaultPolicies() implements BucketQuery<DefaultPoliciesReply> {}
 }

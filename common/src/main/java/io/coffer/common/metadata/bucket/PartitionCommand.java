@@ -35,22 +35,7 @@ public sealed interface PartitionCommand<R extends Reply> extends BucketGroupCom
 
     /** Tells a partition, also a closed one, its settings. Those of an older revision than its own change nothing. Idempotent. */
     record ApplySettings(BucketId bucket, PartitionId partition, PartitionSettings settings)
-            implements PartitionCommand<Reply.Done> {
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getApplySettingsBuilder()
-                    .setBucket(bucket.value())
-                    .setPartition(partition.value())
-                    .setSettings(settings.toMessage());
-        }
-
-        public static ApplySettings fromMessage(CommandMessages.ApplySettings m) {
-            return new ApplySettings(
-                    new BucketId(m.getBucket()),
-                    new PartitionId(m.getPartition()),
-                    PartitionSettings.fromMessage(m.getSettings()));
-        }
-    }
+            implements PartitionCommand<Reply.Done> {}
 
     /**
      * Stops serving a partition for good unless it is reopened. BUCKET_NOT_EMPTY while it has versions or delete markers;
@@ -59,18 +44,6 @@ public sealed interface PartitionCommand<R extends Reply> extends BucketGroupCom
     record ClosePartition(BucketId bucket, PartitionId partition, long fence) implements PartitionCommand<Reply.Done> {
         public ClosePartition(BucketId bucket, PartitionId partition) {
             this(bucket, partition, 0);
-        }
-
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getClosePartitionBuilder()
-                    .setFence(fence)
-                    .setBucket(bucket.value())
-                    .setPartition(partition.value());
-        }
-
-        public static ClosePartition fromMessage(CommandMessages.ClosePartition m) {
-            return new ClosePartition(new BucketId(m.getBucket()), new PartitionId(m.getPartition()), m.getFence());
         }
     }
 
@@ -83,20 +56,6 @@ public sealed interface PartitionCommand<R extends Reply> extends BucketGroupCom
 
         public ReopenPartition(BucketId bucket, PartitionId partition) {
             this(bucket, partition, 0);
-        }
-
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getReopenPartitionBuilder()
-                    .setBucket(bucket.value())
-                    .setPartition(partition.value())
-                    .setEndedPurge(endedPurge)
-                    .setFence(fence);
-        }
-
-        public static ReopenPartition fromMessage(CommandMessages.ReopenPartition m) {
-            return new ReopenPartition(
-                    new BucketId(m.getBucket()), new PartitionId(m.getPartition()), m.getEndedPurge(), m.getFence());
         }
     }
 }

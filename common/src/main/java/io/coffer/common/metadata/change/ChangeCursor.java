@@ -2,7 +2,6 @@ package io.coffer.common.metadata.change;
 
 import io.coffer.common.metadata.Reply;
 import io.coffer.proto.metadata.ChangeMessages;
-import io.coffer.proto.metadata.ReplyMessages;
 import java.time.Duration;
 
 /**
@@ -62,11 +61,6 @@ public record ChangeCursor(
     /** The time of its next turn; {@link Long#MAX_VALUE} for never. */
     public long dueMillis(boolean behind) {
         return behind ? retryMillis : wakeMillis == 0 ? Long.MAX_VALUE : Math.max(wakeMillis, retryMillis);
-    }
-
-    @Override
-    public void writeTo(ReplyMessages.Reply.Builder envelope) {
-        envelope.setCursor(toMessage());
     }
 
     public ChangeMessages.ChangeCursor toMessage() {

@@ -1,10 +1,7 @@
 package io.coffer.common.metadata.change;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Reply;
-import io.coffer.proto.metadata.ChangeMessages;
-import io.coffer.proto.metadata.ReplyMessages;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -22,21 +19,6 @@ public record ChangeLogsReply(ChangeTotals totals, List<Log> logs, ByteBuffer ne
         public Log {
             consumers = List.copyOf(consumers);
         }
-
-        private ChangeMessages.ChangeLogState toMessage() {
-            return ChangeMessages.ChangeLogState.newBuilder()
-                    .setBucket(bucket.value())
-                    .setClosed(closed)
-                    .addAllConsumers(Messages.map(consumers, Consumer::toMessage))
-                    .build();
-        }
-
-        private static Log fromMessage(ChangeMessages.ChangeLogState m) {
-            return new Log(
-                    new BucketId(m.getBucket()),
-                    m.getClosed(),
-                    Messages.map(m.getConsumersList(), Consumer::fromMessage));
-        }
     }
 
     /**
@@ -49,44 +31,10 @@ public record ChangeLogsReply(ChangeTotals totals, List<Log> logs, ByteBuffer ne
         public boolean isBehind() {
             return waiting > 0 || lost > 0;
         }
-
-        private ChangeMessages.ConsumerState toMessage() {
-            return ChangeMessages.ConsumerState.newBuilder()
-                    .setCursor(cursor.toMessage())
-                    .setWaiting(waiting)
-                    .setLost(lost)
-                    .setOldestMillis(oldestMillis)
-                    .setSetAside(setAside)
-                    .build();
-        }
-
-        private static Consumer fromMessage(ChangeMessages.ConsumerState m) {
-            return new Consumer(
-                    ChangeCursor.fromMessage(m.getCursor()),
-                    m.getWaiting(),
-                    m.getLost(),
-                    m.getOldestMillis(),
-                    m.getSetAside());
-        }
     }
 
     public ChangeLogsReply {
         logs = List.copyOf(logs);
         next = next.asReadOnlyBuffer();
-    }
-
-    @Override
-    public void writeTo(ReplyMessages.Reply.Builder envelope) {
-        envelope.getChangeLogsBuilder()
-                .setTotals(totals.toMessage())
-                .addAllLogs(Messages.map(logs, Log::toMessage))
-                .setNext(Messages.wrap(next));
-    }
-
-    public static ChangeLogsReply fromMessage(ChangeMessages.ChangeLogsReply m) {
-        return new ChangeLogsReply(
-                ChangeTotals.fromMessage(m.getTotals()),
-                Messages.map(m.getLogsList(), Log::fromMessage),
-                m.getNext().asReadOnlyByteBuffer());
     }
 }

@@ -1,9 +1,6 @@
 package io.coffer.common.metadata.change;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.Reply;
-import io.coffer.proto.metadata.ChangeMessages;
-import io.coffer.proto.metadata.ReplyMessages;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -22,20 +19,5 @@ public record ChangesPage(ByteBuffer definition, long first, List<ObjectChange> 
     /** The position of a consumer that has acknowledged the whole page. */
     public long last() {
         return first + changes.size() - 1;
-    }
-
-    @Override
-    public void writeTo(ReplyMessages.Reply.Builder envelope) {
-        envelope.getChangesBuilder()
-                .setDefinition(Messages.wrap(definition))
-                .setFirst(first)
-                .addAllChanges(Messages.map(changes, ObjectChange::toMessage));
-    }
-
-    public static ChangesPage fromMessage(ChangeMessages.ChangesPage m) {
-        return new ChangesPage(
-                m.getDefinition().asReadOnlyByteBuffer(),
-                m.getFirst(),
-                Messages.map(m.getChangesList(), ObjectChange::fromMessage));
     }
 }

@@ -2,7 +2,6 @@ package io.coffer.common.metadata.cluster;
 
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.metadata.Reply;
-import io.coffer.proto.metadata.ReplyMessages;
 import java.util.List;
 
 /**
@@ -14,14 +13,5 @@ import java.util.List;
 public record MarksReply(long marks, Volume volume, List<Long> setbacks) implements Reply {
     public MarksReply {
         setbacks = List.copyOf(setbacks);
-    }
-
-    @Override
-    public void writeTo(ReplyMessages.Reply.Builder envelope) {
-        envelope.getMarksBuilder().setMarks(marks).setVolume(volume.toMessage()).addAllSetbacks(setbacks);
-    }
-
-    public static MarksReply fromMessage(ReplyMessages.MarksReply m) {
-        return new MarksReply(m.getMarks(), Volume.fromMessage(m.getVolume()), m.getSetbacksList());
     }
 }

@@ -7,68 +7,30 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemGroupCommand;
 import io.coffer.proto.metadata.ClusterMessages;
 import io.coffer.proto.metadata.CommandMessages;
-import io.coffer.proto.metadata.FaultMessages;
-import io.coffer.proto.metadata.ReclaimMessages;
 import java.util.List;
 
 /** Commands that change volumes and their members. */
 public sealed interface VolumeCommand<R extends Reply> extends SystemGroupCommand<R> {
     /** Adds a volume (its id and epoch are given by the group: pass 1 and 1), or is refused. */
-    record CreateVolume(Volume volume) implements VolumeCommand<VolumeReply> {
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getCreateVolumeBuilder().setVolume(volume.toMessage());
-        }
-
-        public static CreateVolume fromMessage(ClusterMessages.CreateVolume m) {
-            return new CreateVolume(Volume.fromMessage(m.getVolume()));
-        }
-    }
+    record CreateVolume(Volume volume) implements VolumeCommand<VolumeReply> {}
 
     /**
      * Replaces members or state if the volume still has {@code expectedEpoch}; STALE_EPOCH otherwise. A new member starts empty, with the
      * one it replaces as its previous place. A command that only opens or closes the volume leaves its epoch unchanged.
      */
-    record UpdateVolume(Volume volume, long expectedEpoch) implements VolumeCommand<VolumeReply> {
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getUpdateVolumeBuilder().setVolume(volume.toMessage()).setExpectedEpoch(expectedEpoch);
-        }
-
-        public static UpdateVolume fromMessage(ClusterMessages.UpdateVolume m) {
-            return new UpdateVolume(Volume.fromMessage(m.getVolume()), m.getExpectedEpoch());
-        }
-    }
+    record UpdateVolume(Volume volume, long expectedEpoch) implements VolumeCommand<VolumeReply> {}
 
     /**
      * Takes a read-only volume off the map if it still has {@code expectedEpoch}; STALE_EPOCH otherwise. The sender has fenced the volume in
      * every bucket group, and then found none of their extents in it.
      */
-    record DeleteVolume(VolumeId volume, long expectedEpoch) implements VolumeCommand<Reply.Done> {
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getDeleteVolumeBuilder().setVolume(volume.value()).setExpectedEpoch(expectedEpoch);
-        }
-
-        public static DeleteVolume fromMessage(ReclaimMessages.DeleteVolume m) {
-            return new DeleteVolume(new VolumeId(m.getVolume()), m.getExpectedEpoch());
-        }
-    }
+    record DeleteVolume(VolumeId volume, long expectedEpoch) implements VolumeCommand<Reply.Done> {}
 
     /**
      * Takes a read-only volume off the map although objects still name it. It is refused with STALE_EPOCH unless the volume still has
      * {@code expectedEpoch} and is still beyond repair.
      */
-    record GiveUpVolume(VolumeId volume, long expectedEpoch) implements VolumeCommand<Reply.Done> {
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getGiveUpVolumeBuilder().setVolume(volume.value()).setExpectedEpoch(expectedEpoch);
-        }
-
-        public static GiveUpVolume fromMessage(FaultMessages.GiveUpVolume m) {
-            return new GiveUpVolume(new VolumeId(m.getVolume()), m.getExpectedEpoch());
-        }
-    }
+    record GiveUpVolume(VolumeId volume, long expectedEpoch) implements VolumeCommand<Reply.Done> {}
 
     /**
      * Notes that members miss chunks, before a write that they missed is acknowledged. A write under another epoch than the volume's
@@ -103,27 +65,6 @@ public sealed interface VolumeCommand<R extends Reply> extends SystemGroupComman
         /** Without sources. */
         public MemberCaughtUp(VolumeId volume, int index, long epoch, long marks, long sequence) {
             this(volume, index, epoch, marks, sequence, List.of());
-        }
-
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getMemberCaughtUpBuilder()
-                    .setVolume(volume.value())
-                    .setIndex(index)
-                    .setEpoch(epoch)
-                    .setMarks(marks)
-                    .setSequence(sequence)
-                    .addAllSources(Messages.map(sources, SlotSetbacks::toMessage));
-        }
-
-        public static MemberCaughtUp fromMessage(ClusterMessages.MemberCaughtUp m) {
-            return new MemberCaughtUp(
-                    new VolumeId(m.getVolume()),
-                    m.getIndex(),
-                    m.getEpoch(),
-                    m.getMarks(),
-                    m.getSequence(),
-                    Messages.map(m.getSourcesList(), SlotSetbacks::fromMessage));
         }
     }
 }

@@ -1,9 +1,6 @@
 package io.coffer.common.metadata.encryption;
 
-import io.coffer.common.codec.IdCodec;
-import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.BucketGroupQuery;
-import io.coffer.proto.metadata.QueryMessages;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 
@@ -19,26 +16,5 @@ public record FindSeals(UUID key, int below, SealTable table, ByteBuffer prefix,
     public FindSeals {
         prefix = prefix.asReadOnlyBuffer();
         after = after.asReadOnlyBuffer();
-    }
-
-    @Override
-    public void writeTo(QueryMessages.Query.Builder envelope) {
-        envelope.setFindSeals(QueryMessages.FindSeals.newBuilder()
-                .setKey(IdCodec.encode(key))
-                .setBelow(below)
-                .setTable(table.toMessage())
-                .setPrefix(Messages.wrap(prefix))
-                .setAfter(Messages.wrap(after))
-                .setLimit(limit));
-    }
-
-    public static FindSeals fromMessage(QueryMessages.FindSeals m) {
-        return new FindSeals(
-                IdCodec.uuid(m.getKey()),
-                m.getBelow(),
-                SealTable.fromMessage(m.getTable()),
-                m.getPrefix().asReadOnlyByteBuffer(),
-                m.getAfter().asReadOnlyByteBuffer(),
-                m.getLimit());
     }
 }

@@ -1,9 +1,6 @@
 package io.coffer.common.metadata.encryption;
 
-import io.coffer.common.codec.IdCodec;
-import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.BucketGroupCommand;
-import io.coffer.proto.metadata.CommandMessages;
 import java.util.List;
 import java.util.UUID;
 
@@ -19,18 +16,5 @@ public record RenewSeals(UUID key, int below, List<SealRenewal> renewals) implem
 
     public RenewSeals {
         renewals = List.copyOf(renewals);
-    }
-
-    @Override
-    public void writeTo(CommandMessages.Command.Builder envelope) {
-        envelope.setRenewSeals(CommandMessages.RenewSeals.newBuilder()
-                .setKey(IdCodec.encode(key))
-                .setBelow(below)
-                .addAllRenewals(Messages.map(renewals, SealRenewal::toMessage)));
-    }
-
-    public static RenewSeals fromMessage(CommandMessages.RenewSeals m) {
-        return new RenewSeals(
-                IdCodec.uuid(m.getKey()), m.getBelow(), Messages.map(m.getRenewalsList(), SealRenewal::fromMessage));
     }
 }

@@ -1,8 +1,6 @@
 package io.coffer.common.metadata.encryption;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.Reply;
-import io.coffer.proto.metadata.ReplyMessages;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -22,26 +20,5 @@ public record SealsPage(
         rows = List.copyOf(rows);
         contents = List.copyOf(contents);
         last = last.asReadOnlyBuffer();
-    }
-
-    @Override
-    public void writeTo(ReplyMessages.Reply.Builder envelope) {
-        envelope.setSealsPage(ReplyMessages.SealsPage.newBuilder()
-                .addAllRows(Messages.map(rows, SealedRow::toMessage))
-                .addAllContents(Messages.map(contents, SealedContent::toMessage))
-                .setScanned(scanned)
-                .setLast(Messages.wrap(last))
-                .setMoved(moved)
-                .setEstimate(estimate));
-    }
-
-    public static SealsPage fromMessage(ReplyMessages.SealsPage m) {
-        return new SealsPage(
-                Messages.map(m.getRowsList(), SealedRow::fromMessage),
-                Messages.map(m.getContentsList(), SealedContent::fromMessage),
-                m.getScanned(),
-                m.getLast().asReadOnlyByteBuffer(),
-                m.getMoved(),
-                m.getEstimate());
     }
 }

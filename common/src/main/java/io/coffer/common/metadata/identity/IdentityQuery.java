@@ -23,31 +23,10 @@ public sealed interface IdentityQuery<R extends Reply> extends SystemGroupQuery<
         public GetEntities {
             ids = List.copyOf(ids);
         }
-
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getGetEntitiesBuilder().addAllIds(ids);
-        }
-
-        public static GetEntities fromMessage(QueryMessages.GetEntities m) {
-            return new GetEntities(m.getIdsList());
-        }
     }
 
     /** The entity of that name in any letter case, or none. */
-    record FindEntity(AccountId account, EntityKind kind, String name) implements IdentityQuery<EntitiesReply> {
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getFindEntityBuilder()
-                    .setAccount(IdCodec.encode(account))
-                    .setKind(kind.toMessage())
-                    .setName(name);
-        }
-
-        public static FindEntity fromMessage(QueryMessages.FindEntity m) {
-            return new FindEntity(IdCodec.account(m.getAccount()), EntityKind.fromMessage(m.getKind()), m.getName());
-        }
-    }
+    record FindEntity(AccountId account, EntityKind kind, String name) implements IdentityQuery<EntitiesReply> {}
 
     /**
      * A page of the entities of one kind.
@@ -56,42 +35,10 @@ public sealed interface IdentityQuery<R extends Reply> extends SystemGroupQuery<
      * @param after the {@code next} of the page before; empty for the first
      */
     record ListEntities(AccountId account, EntityKind kind, String linkedTo, String after, int limit)
-            implements IdentityQuery<EntitiesReply> {
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getListEntitiesBuilder()
-                    .setAccount(IdCodec.encode(account))
-                    .setKind(kind.toMessage())
-                    .setLinkedTo(linkedTo)
-                    .setAfter(after)
-                    .setLimit(limit);
-        }
-
-        public static ListEntities fromMessage(QueryMessages.ListEntities m) {
-            return new ListEntities(
-                    IdCodec.account(m.getAccount()),
-                    EntityKind.fromMessage(m.getKind()),
-                    m.getLinkedTo(),
-                    m.getAfter(),
-                    m.getLimit());
-        }
-    }
+            implements IdentityQuery<EntitiesReply> {}
 
     /** How many entities of a kind an account has, or how many of them link to a group or policy. */
-    record CountEntities(AccountId account, EntityKind kind, String linkedTo) implements IdentityQuery<CountReply> {
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getCountEntitiesBuilder()
-                    .setAccount(IdCodec.encode(account))
-                    .setKind(kind.toMessage())
-                    .setLinkedTo(linkedTo);
-        }
-
-        public static CountEntities fromMessage(QueryMessages.CountEntities m) {
-            return new CountEntities(
-                    IdCodec.account(m.getAccount()), EntityKind.fromMessage(m.getKind()), m.getLinkedTo());
-        }
-    }
+    record CountEntities(AccountId account, EntityKind kind, String linkedTo) implements IdentityQuery<CountReply> {}
 
     /** A key with all that decides its rights. NO_SUCH_ACCESS_KEY. */
     record ResolveKey(String accessKey) implements IdentityQuery<ResolvedReply> {
@@ -136,16 +83,7 @@ public sealed interface IdentityQuery<R extends Reply> extends SystemGroupQuery<
     }
 
     /** The key with its last use, or none. */
-    record GetKey(String accessKey) implements IdentityQuery<KeysReply> {
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getGetKeyBuilder().setAccessKey(accessKey);
-        }
-
-        public static GetKey fromMessage(QueryMessages.GetKey m) {
-            return new GetKey(m.getAccessKey());
-        }
-    }
+    record GetKey(String accessKey) implements IdentityQuery<KeysReply> {}
 
     /**
      * A page of keys with their last uses.
@@ -155,28 +93,7 @@ public sealed interface IdentityQuery<R extends Reply> extends SystemGroupQuery<
      * @param after the {@code next} of the page before; empty for the first
      */
     record ListKeys(@Nullable AccountId account, @Nullable String user, String after, int limit)
-            implements IdentityQuery<KeysReply> {
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            QueryMessages.ListKeys.Builder m = envelope.getListKeysBuilder();
-            if (account != null) {
-                m.setAccount(IdCodec.encode(account));
-            }
-            if (user != null) {
-                m.setUser(user);
-            }
-            m.setAfter(after);
-            m.setLimit(limit);
-        }
-
-        public static ListKeys fromMessage(QueryMessages.ListKeys m) {
-            return new ListKeys(
-                    m.hasAccount() ? IdCodec.account(m.getAccount()) : null,
-                    m.hasUser() ? m.getUser() : null,
-                    m.getAfter(),
-                    m.getLimit());
-        }
-    }
+            implements IdentityQuery<KeysReply> {}
 
     /**
      * The account of that name. NO_SUCH_ACCOUNT.
@@ -186,15 +103,6 @@ public sealed interface IdentityQuery<R extends Reply> extends SystemGroupQuery<
     record FindAccount(String name, String canonicalId) implements IdentityQuery<AccountReply> {
         public FindAccount(String name) {
             this(name, "");
-        }
-
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getFindAccountBuilder().setName(name).setCanonicalId(canonicalId);
-        }
-
-        public static FindAccount fromMessage(QueryMessages.FindAccount m) {
-            return new FindAccount(m.getName(), m.getCanonicalId());
         }
     }
 
@@ -207,42 +115,11 @@ public sealed interface IdentityQuery<R extends Reply> extends SystemGroupQuery<
         public PageAccounts(String tenant, String after, int limit) {
             this(tenant, after, limit, "");
         }
-
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getPageAccountsBuilder()
-                    .setTenant(tenant)
-                    .setEmail(email)
-                    .setAfter(after)
-                    .setLimit(limit);
-        }
-
-        public static PageAccounts fromMessage(QueryMessages.PageAccounts m) {
-            return new PageAccounts(m.getTenant(), m.getAfter(), m.getLimit(), m.getEmail());
-        }
     }
 
     /** The tenant of that name, or none. */
-    record GetTenant(String name) implements IdentityQuery<TenantsReply> {
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getGetTenantBuilder().setName(name);
-        }
-
-        public static GetTenant fromMessage(QueryMessages.GetTenant m) {
-            return new GetTenant(m.getName());
-        }
-    }
+    record GetTenant(String name) implements IdentityQuery<TenantsReply> {}
 
     /** At most {@code limit} tenants whose names follow {@code after}. */
-    record ListTenants(String after, int limit) implements IdentityQuery<TenantsReply> {
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getListTenantsBuilder().setAfter(after).setLimit(limit);
-        }
-
-        public static ListTenants fromMessage(QueryMessages.ListTenants m) {
-            return new ListTenants(m.getAfter(), m.getLimit());
-        }
-    }
+    record ListTenants(String after, int limit) implements IdentityQuery<TenantsReply> {}
 }

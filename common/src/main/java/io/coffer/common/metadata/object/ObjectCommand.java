@@ -363,24 +363,5 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
         public PurgePartition {
             after = after.asReadOnlyBuffer();
         }
-
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.setPurgePartition(CommandMessages.PurgePartition.newBuilder()
-                    .setBucket(bucket.value())
-                    .setPartition(partition.value())
-                    .setAfter(Messages.wrap(after))
-                    .setMaxVersions(maxVersions)
-                    .setPurge(purge));
-        }
-
-        public static PurgePartition fromMessage(CommandMessages.PurgePartition m) {
-            return new PurgePartition(
-                    new BucketId(m.getBucket()),
-                    new PartitionId(m.getPartition()),
-                    m.getAfter().asReadOnlyByteBuffer(),
-                    m.getMaxVersions(),
-                    m.getPurge());
-        }
     }
 }

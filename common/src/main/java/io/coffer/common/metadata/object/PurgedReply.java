@@ -1,8 +1,6 @@
 package io.coffer.common.metadata.object;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.Reply;
-import io.coffer.proto.metadata.ReplyMessages;
 import java.nio.ByteBuffer;
 
 /**
@@ -15,19 +13,5 @@ import java.nio.ByteBuffer;
 public record PurgedReply(long versions, long bytes, long kept, ByteBuffer last) implements Reply {
     public PurgedReply {
         last = last.asReadOnlyBuffer();
-    }
-
-    @Override
-    public void writeTo(ReplyMessages.Reply.Builder envelope) {
-        envelope.getPurgedBuilder()
-                .setVersions(versions)
-                .setBytes(bytes)
-                .setKept(kept)
-                .setLast(Messages.wrap(last));
-    }
-
-    public static PurgedReply fromMessage(ReplyMessages.PurgedReply m) {
-        return new PurgedReply(
-                m.getVersions(), m.getBytes(), m.getKept(), m.getLast().asReadOnlyByteBuffer());
     }
 }

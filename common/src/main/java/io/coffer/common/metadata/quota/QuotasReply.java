@@ -1,9 +1,6 @@
 package io.coffer.common.metadata.quota;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.Reply;
-import io.coffer.proto.metadata.QuotaMessages;
-import io.coffer.proto.metadata.ReplyMessages;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,19 +19,5 @@ public record QuotasReply(List<Counted> quotas, long next) implements Reply {
 
     public Optional<Quota> first() {
         return quotas.stream().map(Counted::quota).findFirst();
-    }
-
-    @Override
-    public void writeTo(ReplyMessages.Reply.Builder envelope) {
-        QuotaMessages.QuotasReply.Builder m = envelope.getQuotasBuilder().setNext(next);
-        quotas.forEach(
-                one -> m.addQuotasBuilder().setQuota(one.quota.toMessage()).setBuckets(one.buckets));
-    }
-
-    public static QuotasReply fromMessage(QuotaMessages.QuotasReply m) {
-        return new QuotasReply(
-                Messages.map(
-                        m.getQuotasList(), one -> new Counted(Quota.fromMessage(one.getQuota()), one.getBuckets())),
-                m.getNext());
     }
 }

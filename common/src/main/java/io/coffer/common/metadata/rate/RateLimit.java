@@ -1,7 +1,6 @@
 package io.coffer.common.metadata.rate;
 
 import io.coffer.common.metadata.identity.Subjects;
-import io.coffer.proto.metadata.RateMessages;
 
 /**
  * A holder's rate limits, with its present name and place.
@@ -20,20 +19,5 @@ public record RateLimit(String holder, String name, String account, String tenan
             case Subjects.ENTITY -> "user";
             default -> "bucket";
         };
-    }
-
-    RateMessages.RateLimit toMessage() {
-        return RateMessages.RateLimit.newBuilder()
-                .setHolder(holder)
-                .setName(name)
-                .setAccount(account)
-                .setTenant(tenant)
-                .setRates(rates.toMessage())
-                .build();
-    }
-
-    static RateLimit fromMessage(RateMessages.RateLimit m) {
-        return new RateLimit(
-                m.getHolder(), m.getName(), m.getAccount(), m.getTenant(), Rates.fromMessage(m.getRates()));
     }
 }

@@ -1,8 +1,6 @@
 package io.coffer.common.metadata.reclaim;
 
 import io.coffer.common.metadata.Reply;
-import io.coffer.proto.metadata.ReclaimMessages;
-import io.coffer.proto.metadata.ReplyMessages;
 
 /**
  * The clock of a reclaim queue, and the size of a stretch of its extents.
@@ -11,16 +9,4 @@ import io.coffer.proto.metadata.ReplyMessages;
  * @param untilMillis the exclusive end of the stretch that was measured
  * @param bytes of the extents that are due in the stretch
  */
-public record QueueReply(long nowMillis, long untilMillis, long bytes) implements Reply {
-    @Override
-    public void writeTo(ReplyMessages.Reply.Builder envelope) {
-        envelope.getQueueBuilder()
-                .setNowMillis(nowMillis)
-                .setUntilMillis(untilMillis)
-                .setBytes(bytes);
-    }
-
-    public static QueueReply fromMessage(ReclaimMessages.QueueReply m) {
-        return new QueueReply(m.getNowMillis(), m.getUntilMillis(), m.getBytes());
-    }
-}
+public record QueueReply(long nowMillis, long untilMillis, long bytes) implements Reply {}

@@ -1,10 +1,7 @@
 package io.coffer.common.metadata.reclaim;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Reply;
-import io.coffer.proto.metadata.ReclaimMessages;
-import io.coffer.proto.metadata.ReplyMessages;
 import java.util.List;
 
 /**
@@ -19,22 +16,5 @@ public record ReclaimBacklog(
         implements Reply {
     public ReclaimBacklog {
         postponedVolumes = List.copyOf(postponedVolumes);
-    }
-
-    @Override
-    public void writeTo(ReplyMessages.Reply.Builder envelope) {
-        envelope.getReclaimBacklogBuilder()
-                .setFirstExtentMillis(firstExtentMillis)
-                .setFirstReleaseMillis(firstReleaseMillis)
-                .addAllPostponedVolumes(Messages.map(postponedVolumes, VolumeId::value))
-                .setPostponedExtents(postponedExtents);
-    }
-
-    public static ReclaimBacklog fromMessage(ReclaimMessages.ReclaimBacklog m) {
-        return new ReclaimBacklog(
-                m.getFirstExtentMillis(),
-                m.getFirstReleaseMillis(),
-                Messages.map(m.getPostponedVolumesList(), VolumeId::new),
-                m.getPostponedExtents());
     }
 }

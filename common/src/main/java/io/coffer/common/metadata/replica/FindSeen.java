@@ -1,11 +1,8 @@
 package io.coffer.common.metadata.replica;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.BucketGroupQuery;
 import io.coffer.common.metadata.Reply;
-import io.coffer.proto.metadata.QueryMessages;
-import io.coffer.proto.metadata.ReplicaMessages;
 import io.coffer.proto.metadata.ReplyMessages;
 import java.util.List;
 
@@ -33,16 +30,5 @@ public record FindSeen(BucketId bucket, List<SourceEntry> entries) implements Bu
 
     public FindSeen {
         entries = List.copyOf(entries);
-    }
-
-    @Override
-    public void writeTo(QueryMessages.Query.Builder envelope) {
-        envelope.getFindSeenBuilder()
-                .setBucket(bucket.value())
-                .addAllEntries(Messages.map(entries, SourceEntry::toMessage));
-    }
-
-    public static FindSeen fromMessage(ReplicaMessages.FindSeen m) {
-        return new FindSeen(new BucketId(m.getBucket()), Messages.map(m.getEntriesList(), SourceEntry::fromMessage));
     }
 }

@@ -171,10 +171,5 @@ public sealed interface ReplicaCommand<R extends Reply> extends BucketGroupComma
     }
 
     /** Deletes a batch of the entries that an ended adoption has seen, and returns their number. */
-    record ForgetSeen(BucketId bucket) implements ReplicaCommand<CountReply> {
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getForgetSeenBuilder().setBucket(bucket.value());
-        }
-    }
+    record ForgetSeen(BucketId bucket) implements ReplicaCommand<CountReply> {}
 }

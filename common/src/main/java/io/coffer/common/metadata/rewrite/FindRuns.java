@@ -1,10 +1,7 @@
 package io.coffer.common.metadata.rewrite;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.BucketGroupQuery;
 import io.coffer.common.metadata.bucket.PartitionRef;
-import io.coffer.proto.metadata.QueryMessages;
-import io.coffer.proto.metadata.RewriteMessages;
 import java.nio.ByteBuffer;
 
 /**
@@ -22,26 +19,5 @@ public record FindRuns(
         implements BucketGroupQuery<FoundRuns> {
     public FindRuns {
         position = position.asReadOnlyBuffer();
-    }
-
-    @Override
-    public void writeTo(QueryMessages.Query.Builder envelope) {
-        envelope.getFindRunsBuilder()
-                .setPartition(partition.toMessage())
-                .setKey(key)
-                .setPosition(Messages.wrap(position))
-                .setShorterThan(shorterThan)
-                .setWithInline(withInline)
-                .setLimit(limit);
-    }
-
-    public static FindRuns fromMessage(RewriteMessages.FindRuns m) {
-        return new FindRuns(
-                PartitionRef.fromMessage(m.getPartition()),
-                m.getKey(),
-                m.getPosition().asReadOnlyByteBuffer(),
-                m.getShorterThan(),
-                m.getWithInline(),
-                m.getLimit());
     }
 }

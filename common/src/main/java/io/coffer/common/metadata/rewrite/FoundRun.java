@@ -1,11 +1,9 @@
 package io.coffer.common.metadata.rewrite;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.VersionLock;
-import io.coffer.proto.metadata.RewriteMessages;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -48,36 +46,5 @@ public record FoundRun(
     public boolean isIn(VolumeId volume) {
         return stored instanceof DataRun.ExtentRun(ExtentSlice slice)
                 && slice.volume().equals(volume);
-    }
-
-    RewriteMessages.FoundRun toMessage() {
-        RewriteMessages.FoundRun.Builder m = RewriteMessages.FoundRun.newBuilder()
-                .setPosition(Messages.wrap(position))
-                .setKey(key)
-                .setModifiedMillis(modifiedMillis)
-                .setStored(stored.toMessage())
-                .setPackLiveBytes(packLiveBytes)
-                .setVersion(version)
-                .setStorageClass(storageClass);
-        if (successor != null) {
-            m.setSuccessor(successor.toMessage());
-        }
-        if (lock != null) {
-            m.setLock(lock.toMessage());
-        }
-        return m.build();
-    }
-
-    static FoundRun fromMessage(RewriteMessages.FoundRun m) {
-        return new FoundRun(
-                m.getPosition().asReadOnlyByteBuffer(),
-                m.getKey(),
-                m.getModifiedMillis(),
-                DataRun.fromMessage(m.getStored()),
-                m.hasSuccessor() ? ExtentSlice.fromMessage(m.getSuccessor()) : null,
-                m.getPackLiveBytes(),
-                m.getVersion(),
-                m.getStorageClass(),
-                m.hasLock() ? VersionLock.fromMessage(m.getLock()) : null);
     }
 }

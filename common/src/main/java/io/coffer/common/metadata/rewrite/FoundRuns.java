@@ -1,9 +1,6 @@
 package io.coffer.common.metadata.rewrite;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.Reply;
-import io.coffer.proto.metadata.ReplyMessages;
-import io.coffer.proto.metadata.RewriteMessages;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -18,22 +15,5 @@ public record FoundRuns(List<FoundRun> runs, ByteBuffer next, long scannedBytes,
     public FoundRuns {
         runs = List.copyOf(runs);
         next = next.asReadOnlyBuffer();
-    }
-
-    @Override
-    public void writeTo(ReplyMessages.Reply.Builder envelope) {
-        envelope.getFoundRunsBuilder()
-                .addAllRuns(Messages.map(runs, FoundRun::toMessage))
-                .setNext(Messages.wrap(next))
-                .setScannedBytes(scannedBytes)
-                .setChanges(changes);
-    }
-
-    public static FoundRuns fromMessage(RewriteMessages.FoundRuns m) {
-        return new FoundRuns(
-                Messages.map(m.getRunsList(), FoundRun::fromMessage),
-                m.getNext().asReadOnlyByteBuffer(),
-                m.getScannedBytes(),
-                m.getChanges());
     }
 }

@@ -1,7 +1,6 @@
 package io.coffer.common.metadata.rewrite;
 
 import io.coffer.common.metadata.BucketGroupQuery;
-import io.coffer.proto.metadata.QueryMessages;
 import io.coffer.proto.metadata.RewriteMessages;
 import org.jspecify.annotations.Nullable;
 
@@ -11,11 +10,6 @@ import org.jspecify.annotations.Nullable;
  * @param after null to begin with the first
  */
 public record ListRevisits(@Nullable Revisit after, int limit) implements BucketGroupQuery<RevisitsReply> {
-    @Override
-    public void writeTo(QueryMessages.Query.Builder envelope) {
-        envelope.setListRevisits(toMessage());
-    }
-
     public RewriteMessages.ListRevisits toMessage() {
         RewriteMessages.ListRevisits.Builder m =
                 RewriteMessages.ListRevisits.newBuilder().setLimit(limit);

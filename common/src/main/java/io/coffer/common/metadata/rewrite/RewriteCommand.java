@@ -1,13 +1,11 @@
 package io.coffer.common.metadata.rewrite;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.BucketGroupCommand;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.identity.CountReply;
 import io.coffer.proto.metadata.CommandMessages;
-import io.coffer.proto.metadata.RewriteMessages;
 import java.util.List;
 
 /** The commands that conversions and packing send to bucket groups. Clients see none of their effects. */
@@ -29,34 +27,10 @@ public sealed interface RewriteCommand<R extends Reply> extends BucketGroupComma
         public ReplaceRuns {
             replacements = List.copyOf(replacements);
         }
-
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getReplaceRunsBuilder()
-                    .setPartition(partition.toMessage())
-                    .setIsNew(isNew)
-                    .addAllReplacements(Messages.map(replacements, RunReplacement::toMessage));
-        }
-
-        public static ReplaceRuns fromMessage(RewriteMessages.ReplaceRuns m) {
-            return new ReplaceRuns(
-                    PartitionRef.fromMessage(m.getPartition()),
-                    m.getIsNew(),
-                    Messages.map(m.getReplacementsList(), RunReplacement::fromMessage));
-        }
     }
 
     /** Queues a key that a walk could not convert. */
-    record QueueRevisit(BucketId bucket, String key) implements RewriteCommand<Reply.Done> {
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getQueueRevisitBuilder().setBucket(bucket.value()).setKey(key);
-        }
-
-        public static QueueRevisit fromMessage(RewriteMessages.QueueRevisit m) {
-            return new QueueRevisit(new BucketId(m.getBucket()), m.getKey());
-        }
-    }
+    record QueueRevisit(BucketId bucket, String key) implements RewriteCommand<Reply.Done> {}
 
     /** Takes a key off the queue, unless it was queued again since it was listed. */
     record FinishRevisit(Revisit revisit) implements RewriteCommand<Reply.Done> {

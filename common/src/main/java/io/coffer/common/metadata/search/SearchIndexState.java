@@ -1,8 +1,6 @@
 package io.coffer.common.metadata.search;
 
 import io.coffer.common.metadata.Reply;
-import io.coffer.proto.metadata.ReplyMessages;
-import io.coffer.proto.metadata.SearchMessages;
 
 /**
  * The search index of a bucket, or its part in one group.
@@ -28,19 +26,5 @@ public record SearchIndexState(boolean on, boolean complete, boolean walking, lo
 
     public boolean hasWork() {
         return walking || waiting > 0;
-    }
-
-    @Override
-    public void writeTo(ReplyMessages.Reply.Builder envelope) {
-        envelope.getSearchIndexBuilder()
-                .setOn(on)
-                .setComplete(complete)
-                .setWalking(walking)
-                .setObjects(objects)
-                .setWaiting(waiting);
-    }
-
-    public static SearchIndexState fromMessage(SearchMessages.SearchIndexState m) {
-        return new SearchIndexState(m.getOn(), m.getComplete(), m.getWalking(), m.getObjects(), m.getWaiting());
     }
 }

@@ -1,7 +1,6 @@
 package io.coffer.common.metadata.search;
 
 import io.coffer.common.metadata.KeyOrder;
-import io.coffer.proto.metadata.SearchMessages;
 
 /**
  * A place in the order of a search.
@@ -19,16 +18,5 @@ public record SearchPosition(long rank, String key) implements Comparable<Search
     @Override
     public int compareTo(SearchPosition other) {
         return rank == other.rank ? KeyOrder.compare(key, other.key) : Long.compare(rank, other.rank);
-    }
-
-    SearchMessages.SearchPosition toMessage() {
-        return SearchMessages.SearchPosition.newBuilder()
-                .setRank(rank)
-                .setKey(key)
-                .build();
-    }
-
-    static SearchPosition fromMessage(SearchMessages.SearchPosition m) {
-        return new SearchPosition(m.getRank(), m.getKey());
     }
 }

@@ -3,21 +3,10 @@ package io.coffer.common.metadata.search;
 import io.coffer.common.metadata.BucketGroupQuery;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.PartitionRef;
-import io.coffer.proto.metadata.QueryMessages;
-import io.coffer.proto.metadata.SearchMessages;
 
 /** Queries about the search index of a partition. They need version 6 of the cluster. */
 public sealed interface SearchQuery<R extends Reply> extends BucketGroupQuery<R> {
-    record GetSearchIndex(PartitionRef partition) implements SearchQuery<SearchIndexState> {
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getGetSearchIndexBuilder().setPartition(partition.toMessage());
-        }
-
-        public static GetSearchIndex fromMessage(SearchMessages.GetSearchIndex m) {
-            return new GetSearchIndex(PartitionRef.fromMessage(m.getPartition()));
-        }
-    }
+    record GetSearchIndex(PartitionRef partition) implements SearchQuery<SearchIndexState> {}
 
     /**
      * A page of results. Without a complete index, it reads the objects under the prefix one by one; the refusal is then INVALID_BUCKET_STATE if they
@@ -26,22 +15,5 @@ public sealed interface SearchQuery<R extends Reply> extends BucketGroupQuery<R>
      * @param limit from 1 to {@link #MAX_PAGE}
      */
     record FindObjects(PartitionRef partition, Search search, SearchPosition from, int limit)
-            implements SearchQuery<SearchPage> {
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getFindObjectsBuilder()
-                    .setPartition(partition.toMessage())
-                    .setSearch(search.toMessage())
-                    .setFrom(from.toMessage())
-                    .setLimit(limit);
-        }
-
-        public static FindObjects fromMessage(SearchMessages.FindObjects m) {
-            return new FindObjects(
-                    PartitionRef.fromMessage(m.getPartition()),
-                    Search.fromMessage(m.getSearch()),
-                    SearchPosition.fromMessage(m.getFrom()),
-                    m.getLimit());
-        }
-    }
+            implements SearchQuery<SearchPage> {}
 }

@@ -2,21 +2,10 @@ package io.coffer.common.metadata.search;
 
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.BucketGroupCommand;
-import io.coffer.proto.metadata.CommandMessages;
-import io.coffer.proto.metadata.SearchMessages;
 
 /**
  * Does a step of the work that a bucket's search index has in a group. Any gateway may send it at any time, and needs no lease.
  *
  * @param rows about how many rows it reads or writes for the waiting changes, and again for a walk
  */
-public record UpdateSearchIndex(BucketId bucket, int rows) implements BucketGroupCommand<SearchIndexState> {
-    @Override
-    public void writeTo(CommandMessages.Command.Builder envelope) {
-        envelope.getUpdateSearchIndexBuilder().setBucket(bucket.value()).setRows(rows);
-    }
-
-    public static UpdateSearchIndex fromMessage(SearchMessages.UpdateSearchIndex m) {
-        return new UpdateSearchIndex(new BucketId(m.getBucket()), m.getRows());
-    }
-}
+public record UpdateSearchIndex(BucketId bucket, int rows) implements BucketGroupCommand<SearchIndexState> {}

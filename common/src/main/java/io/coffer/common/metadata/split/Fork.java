@@ -7,7 +7,6 @@ import io.coffer.common.id.PartitionId;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.proto.metadata.ReplyMessages;
 import io.coffer.proto.metadata.SplitMessages;
 import java.util.List;
 
@@ -72,11 +71,6 @@ public record Fork(
                 .setKey(key)
                 .setNeedsConsent(needsConsent)
                 .build();
-    }
-
-    @Override
-    public void writeTo(ReplyMessages.Reply.Builder envelope) {
-        envelope.setFork(toMessage());
     }
 
     public static Fork fromMessage(SplitMessages.Fork m) {

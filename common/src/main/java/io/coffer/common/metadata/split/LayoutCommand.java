@@ -1,13 +1,10 @@
 package io.coffer.common.metadata.split;
 
-import io.coffer.common.codec.IdCodec;
-import io.coffer.common.codec.Messages;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemGroupCommand;
 import io.coffer.proto.metadata.CommandMessages;
-import io.coffer.proto.metadata.SplitMessages;
 import java.util.List;
 
 /** The steps of a split in the system group, which decides whether it takes place. */
@@ -21,18 +18,7 @@ public sealed interface LayoutCommand<R extends Reply> extends SystemGroupComman
     }
 
     /** Puts the child on the cluster map and into the layouts of its buckets, if the split is open. It cancels a split that is no longer possible. */
-    record FinishSplit(Fork fork, List<NodeId> members) implements LayoutCommand<SplitStatus> {
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getFinishSplitBuilder()
-                    .setFork(fork.toMessage())
-                    .addAllMembers(Messages.map(members, IdCodec::encode));
-        }
-
-        public static FinishSplit fromMessage(SplitMessages.FinishSplit m) {
-            return new FinishSplit(Fork.fromMessage(m.getFork()), Messages.map(m.getMembersList(), IdCodec::node));
-        }
-    }
+    record FinishSplit(Fork fork, List<NodeId> members) implements LayoutCommand<SplitStatus> {}
 
     /** Cancels a split if it is open. */
     record CancelSplit(GroupId child) implements LayoutCommand<SplitStatus> {

@@ -1,11 +1,8 @@
 package io.coffer.common.metadata.split;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.proto.metadata.ReplyMessages;
-import io.coffer.proto.metadata.SplitMessages;
 import java.util.List;
 
 /**
@@ -29,32 +26,5 @@ public record PartitionsPage(List<Load> partitions, long next) implements Reply 
 
     public PartitionsPage {
         partitions = List.copyOf(partitions);
-    }
-
-    @Override
-    public void writeTo(ReplyMessages.Reply.Builder envelope) {
-        SplitMessages.PartitionsPage.Builder m =
-                envelope.getPartitionsPageBuilder().setNext(next);
-        partitions.forEach(load -> m.addPartitionsBuilder()
-                .setBucket(load.bucket().value())
-                .setPartition(load.partition().toMessage())
-                .setRows(load.rows())
-                .setBytes(load.bytes())
-                .setRequestsPerSecond(load.requestsPerSecond())
-                .setRenames(load.renames().toMessage()));
-    }
-
-    public static PartitionsPage fromMessage(SplitMessages.PartitionsPage m) {
-        return new PartitionsPage(
-                Messages.map(
-                        m.getPartitionsList(),
-                        one -> new Load(
-                                new BucketId(one.getBucket()),
-                                Partition.fromMessage(one.getPartition()),
-                                one.getRows(),
-                                one.getBytes(),
-                                one.getRequestsPerSecond(),
-                                RenameUse.fromMessage(one.getRenames()))),
-                m.getNext());
     }
 }

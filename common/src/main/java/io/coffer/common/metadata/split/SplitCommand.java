@@ -4,7 +4,6 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.BucketGroupCommand;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.proto.metadata.CommandMessages;
-import io.coffer.proto.metadata.SplitMessages;
 
 /** The steps of a split in the group that is divided. All may be repeated. See {@code docs/internals/decisions/0054-splitting-groups.md}. */
 public sealed interface SplitCommand extends BucketGroupCommand<SplitState> {
@@ -13,24 +12,10 @@ public sealed interface SplitCommand extends BucketGroupCommand<SplitState> {
      *
      * @param key the first key of the upper half; empty for an automatic cut in the middle
      */
-    record BeginCut(PartitionRef partition, String key) implements SplitCommand {
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getBeginCutBuilder().setPartition(partition.toMessage()).setKey(key);
-        }
-
-        public static BeginCut fromMessage(SplitMessages.BeginCut m) {
-            return new BeginCut(PartitionRef.fromMessage(m.getPartition()), m.getKey());
-        }
-    }
+    record BeginCut(PartitionRef partition, String key) implements SplitCommand {}
 
     /** Counts about so many rows, but always whole keys. A partition with fewer than two keys has no middle, which ends the cut. */
-    record CountCut(int rows) implements SplitCommand {
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getCountCutBuilder().setRows(rows);
-        }
-    }
+    record CountCut(int rows) implements SplitCommand {}
 
     /** Gives up the cut that is being prepared. */
     record CancelCut() implements SplitCommand {
@@ -49,22 +34,8 @@ public sealed interface SplitCommand extends BucketGroupCommand<SplitState> {
     }
 
     /** Ends the pause. If the system group has finished the split, the group gives up the partitions of the child. */
-    record EndFork(GroupId child, boolean finished) implements SplitCommand {
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getEndForkBuilder().setChild(child.value()).setFinished(finished);
-        }
-
-        public static EndFork fromMessage(SplitMessages.EndFork m) {
-            return new EndFork(new GroupId(m.getChild()), m.getFinished());
-        }
-    }
+    record EndFork(GroupId child, boolean finished) implements SplitCommand {}
 
     /** Deletes about so many rows of keys that belong to other groups. */
-    record DropLeftovers(int rows) implements SplitCommand {
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getDropLeftoversBuilder().setRows(rows);
-        }
-    }
+    record DropLeftovers(int rows) implements SplitCommand {}
 }

@@ -1,12 +1,9 @@
 package io.coffer.common.metadata.split;
 
-import io.coffer.common.codec.IdCodec;
-import io.coffer.common.codec.Messages;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.metadata.BucketGroupQuery;
 import io.coffer.common.metadata.Reply;
 import io.coffer.proto.metadata.QueryMessages;
-import io.coffer.proto.metadata.SplitMessages;
 import java.util.List;
 
 /** Queries about the partitions of a bucket group and its forks. They need cluster version 6. */
@@ -20,24 +17,8 @@ public sealed interface SplitQuery<R extends Reply> extends BucketGroupQuery<R> 
     }
 
     /** A page of the open partitions, from an id on; 0 for the first page. */
-    record ListPartitions(long start) implements SplitQuery<PartitionsPage> {
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getListPartitionsBuilder().setStart(start);
-        }
-    }
+    record ListPartitions(long start) implements SplitQuery<PartitionsPage> {}
 
     /** Finds the extents that the group references, or has queued for a time from which it keeps them for a backup. */
-    record FindNeeded(List<ExtentId> extents, long keptFromMillis) implements SplitQuery<NeededExtents> {
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getFindNeededBuilder()
-                    .addAllExtents(Messages.map(extents, IdCodec::encode))
-                    .setKeptFromMillis(keptFromMillis);
-        }
-
-        public static FindNeeded fromMessage(SplitMessages.FindNeeded m) {
-            return new FindNeeded(Messages.map(m.getExtentsList(), IdCodec::extent), m.getKeptFromMillis());
-        }
-    }
+    record FindNeeded(List<ExtentId> extents, long keptFromMillis) implements SplitQuery<NeededExtents> {}
 }

@@ -1,9 +1,7 @@
 package io.coffer.common.metadata.standin;
 
-import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.metadata.BucketGroupQuery;
-import io.coffer.proto.metadata.QueryMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,16 +10,4 @@ import org.jspecify.annotations.Nullable;
  * @param after null to begin with the first
  * @param limit at most {@link #MAX_PAGE}; 0 asks for the totals alone
  */
-public record ListStandIns(@Nullable ExtentId after, int limit) implements BucketGroupQuery<StandInsReply> {
-    @Override
-    public void writeTo(QueryMessages.Query.Builder envelope) {
-        QueryMessages.ListStandIns.Builder m = envelope.getListStandInsBuilder().setLimit(limit);
-        if (after != null) {
-            m.setAfter(IdCodec.encode(after));
-        }
-    }
-
-    public static ListStandIns fromMessage(QueryMessages.ListStandIns m) {
-        return new ListStandIns(m.hasAfter() ? IdCodec.extent(m.getAfter()) : null, m.getLimit());
-    }
-}
+public record ListStandIns(@Nullable ExtentId after, int limit) implements BucketGroupQuery<StandInsReply> {}

@@ -1,11 +1,9 @@
 package io.coffer.common.metadata.standin;
 
-import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.BucketGroupCommand;
 import io.coffer.common.metadata.Reply;
-import io.coffer.proto.metadata.CommandMessages;
 
 /**
  * Puts a coded extent, which is durable and has the same bytes, in the place of a stand-in. Repeating a replacement that was made changes nothing
@@ -18,17 +16,4 @@ import io.coffer.proto.metadata.CommandMessages;
  * @param volume of the coded extent
  */
 public record ReplaceStandIn(ExtentId standIn, ExtentId coded, VolumeId volume)
-        implements BucketGroupCommand<Reply.Done> {
-    @Override
-    public void writeTo(CommandMessages.Command.Builder envelope) {
-        envelope.getReplaceStandInBuilder()
-                .setStandIn(IdCodec.encode(standIn))
-                .setCoded(IdCodec.encode(coded))
-                .setVolume(volume.value());
-    }
-
-    public static ReplaceStandIn fromMessage(CommandMessages.ReplaceStandIn m) {
-        return new ReplaceStandIn(
-                IdCodec.extent(m.getStandIn()), IdCodec.extent(m.getCoded()), new VolumeId(m.getVolume()));
-    }
-}
+        implements BucketGroupCommand<Reply.Done> {}

@@ -1,9 +1,7 @@
 package io.coffer.common.metadata.standin;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.object.ExtentSlice;
-import io.coffer.proto.metadata.ReplyMessages;
 import java.util.List;
 
 /**
@@ -16,18 +14,5 @@ import java.util.List;
 public record StandInsReply(List<ExtentSlice> extents, long waiting, long waitingBytes) implements Reply {
     public StandInsReply {
         extents = List.copyOf(extents);
-    }
-
-    @Override
-    public void writeTo(ReplyMessages.Reply.Builder envelope) {
-        envelope.getStandInsBuilder()
-                .addAllExtents(Messages.map(extents, ExtentSlice::toMessage))
-                .setWaiting(waiting)
-                .setWaitingBytes(waitingBytes);
-    }
-
-    public static StandInsReply fromMessage(ReplyMessages.StandInsReply m) {
-        return new StandInsReply(
-                Messages.map(m.getExtentsList(), ExtentSlice::fromMessage), m.getWaiting(), m.getWaitingBytes());
     }
 }

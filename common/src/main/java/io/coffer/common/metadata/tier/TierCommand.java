@@ -1,7 +1,6 @@
 package io.coffer.common.metadata.tier;
 
 import io.coffer.common.codec.IdCodec;
-import io.coffer.common.codec.Messages;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.metadata.BucketGroupCommand;
@@ -17,28 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The commands of transitions and restores. They move no byte of a version, so no lock hinders them. */
 public sealed interface TierCommand<R extends Reply> extends BucketGroupCommand<R> {
-
     /** The most keys that one command names. */
     int MAX_KEYS = 100;
 
     /** Gives versions another class, queues their keys, and returns their number. A version that is gone or has changed its class is left out. */
     record SetClasses(PartitionRef partition, List<ClassChange> changes) implements TierCommand<CountReply> {
-
         public SetClasses {
             changes = List.copyOf(changes);
-        }
-
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getSetClassesBuilder()
-                    .setPartition(partition.toMessage())
-                    .addAllChanges(Messages.map(changes, ClassChange::toMessage));
-        }
-
-        public static SetClasses fromMessage(TierMessages.SetClasses m) {
-            return new SetClasses(
-                    PartitionRef.fromMessage(m.getPartition()),
-                    Messages.map(m.getChangesList(), ClassChange::fromMessage));
         }
     }
 
@@ -48,25 +32,12 @@ public sealed interface TierCommand<R extends Reply> extends BucketGroupCommand<
      * @param forLocks whether they join the queue of {@link TierQuery.ListNewLocks} instead
      */
     record QueueMoves(BucketId bucket, List<String> keys, boolean forLocks) implements TierCommand<Reply.Done> {
-
         public QueueMoves(BucketId bucket, List<String> keys) {
             this(bucket, keys, false);
         }
 
         public QueueMoves {
             keys = List.copyOf(keys);
-        }
-
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getQueueMovesBuilder()
-                    .setBucket(bucket.value())
-                    .addAllKeys(keys)
-                    .setForLocks(forLocks);
-        }
-
-        public static QueueMoves fromMessage(TierMessages.QueueMoves m) {
-            return new QueueMoves(new BucketId(m.getBucket()), m.getKeysList(), m.getForLocks());
         }
     }
 
@@ -76,20 +47,8 @@ public sealed interface TierCommand<R extends Reply> extends BucketGroupCommand<
      * @param forLocks whether they come from {@link TierQuery.ListNewLocks}
      */
     record FinishMoves(List<Revisit> moves, boolean forLocks) implements TierCommand<Reply.Done> {
-
         public FinishMoves {
             moves = List.copyOf(moves);
-        }
-
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getFinishMovesBuilder()
-                    .addAllMoves(Messages.map(moves, Revisit::toMessage))
-                    .setForLocks(forLocks);
-        }
-
-        public static FinishMoves fromMessage(TierMessages.FinishMoves m) {
-            return new FinishMoves(Messages.map(m.getMovesList(), Revisit::fromMessage), m.getForLocks());
         }
     }
 
@@ -101,24 +60,8 @@ public sealed interface TierCommand<R extends Reply> extends BucketGroupCommand<
      */
     record BeginRestore(PartitionRef partition, VersionRestore restore, boolean repair)
             implements TierCommand<RestoresReply> {
-
         public BeginRestore(PartitionRef partition, VersionRestore restore) {
             this(partition, restore, false);
-        }
-
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getBeginRestoreBuilder()
-                    .setPartition(partition.toMessage())
-                    .setRestore(restore.toMessage())
-                    .setRepair(repair);
-        }
-
-        public static BeginRestore fromMessage(TierMessages.ChangeRestore m) {
-            return new BeginRestore(
-                    PartitionRef.fromMessage(m.getPartition()),
-                    VersionRestore.fromMessage(m.getRestore()),
-                    m.getRepair());
         }
     }
 
@@ -128,7 +71,6 @@ public sealed interface TierCommand<R extends Reply> extends BucketGroupCommand<
      * @param partition null if the bucket is gone
      */
     record FinishRestore(@Nullable PartitionRef partition, VersionRestore restore) implements TierCommand<Reply.Done> {
-
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
             TierMessages.ChangeRestore.Builder m =
@@ -157,7 +99,6 @@ public sealed interface TierCommand<R extends Reply> extends BucketGroupCommand<
             @Nullable ExtentSlice copy,
             long expiresMillis,
             @Nullable ExtentId lost) implements TierCommand<CountReply> {
-
         public KeepCopy(ExtentId remote, @Nullable ExtentSlice copy, long expiresMillis) {
             this(remote, copy, expiresMillis, null);
         }
@@ -173,11 +114,6 @@ public sealed interface TierCommand<R extends Reply> extends BucketGroupCommand<
                 m.setLost(IdCodec.encode(lost));
             }
             return m.build();
-        }
-
-        @Override
-        public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.setKeepCopy(toMessage());
         }
 
         public static KeepCopy fromMessage(TierMessages.KeepCopy m) {

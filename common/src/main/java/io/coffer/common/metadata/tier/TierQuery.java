@@ -1,6 +1,5 @@
 package io.coffer.common.metadata.tier;
 
-import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VersionId;
@@ -17,10 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The queries of transitions and restores. They need cluster version 6. */
 public sealed interface TierQuery<R extends Reply> extends BucketGroupQuery<R> {
-
     /** A page of the keys whose bytes may not be where their classes want them. */
     record ListMoves(ListRevisits page) implements TierQuery<RevisitsReply> {
-
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
             envelope.setListMoves(page.toMessage());
@@ -32,7 +29,6 @@ public sealed interface TierQuery<R extends Reply> extends BucketGroupQuery<R> {
      * its sequence is its time in microseconds. It needs cluster version 7.
      */
     record ListNewLocks(ListRevisits page) implements TierQuery<RevisitsReply> {
-
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
             envelope.setListNewLocks(page.toMessage());
@@ -40,26 +36,11 @@ public sealed interface TierQuery<R extends Reply> extends BucketGroupQuery<R> {
     }
 
     /** A page of the restores whose bytes have yet to be fetched or prolonged. */
-    record ListRestores(@Nullable VersionRestore after, int limit) implements TierQuery<RestoresReply> {
-
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            TierMessages.ListRestores.Builder m =
-                    envelope.getListRestoresBuilder().setLimit(limit);
-            if (after != null) {
-                m.setAfter(after.toMessage());
-            }
-        }
-
-        public static ListRestores fromMessage(TierMessages.ListRestores m) {
-            return new ListRestores(m.hasAfter() ? VersionRestore.fromMessage(m.getAfter()) : null, m.getLimit());
-        }
-    }
+    record ListRestores(@Nullable VersionRestore after, int limit) implements TierQuery<RestoresReply> {}
 
     /** The restore of a version that is in progress or has not expired; none otherwise. */
     record GetRestore(BucketId bucket, String key, VersionId version, long nowMillis)
             implements TierQuery<RestoresReply> {
-
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
             envelope.getGetRestoreBuilder()
@@ -76,17 +57,10 @@ public sealed interface TierQuery<R extends Reply> extends BucketGroupQuery<R> {
     }
 
     /** @param tier the id of a class; 0 asks only for the waiting work */
-    record GetTierUsage(long tier) implements TierQuery<TierUsage> {
-
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getGetTierUsageBuilder().setTier(tier);
-        }
-    }
+    record GetTierUsage(long tier) implements TierQuery<TierUsage> {}
 
     /** The place from which the bytes of a remote extent are read: its restored copy, or else itself. It needs cluster version 7. */
     record GetCopy(ExtentSlice remote) implements TierQuery<RunsReply> {
-
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
             envelope.getGetCopyBuilder().setRemote(remote.toMessage());
@@ -98,19 +72,5 @@ public sealed interface TierQuery<R extends Reply> extends BucketGroupQuery<R> {
     }
 
     /** A page of the extents that the group uses in a remote tier. It needs cluster version 7. */
-    record ListTierExtents(VolumeId tier, @Nullable ExtentId after) implements TierQuery<TierExtents> {
-
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            TierMessages.ListTierExtents.Builder m =
-                    envelope.getListTierExtentsBuilder().setTier(tier.value());
-            if (after != null) {
-                m.setAfter(IdCodec.encode(after));
-            }
-        }
-
-        public static ListTierExtents fromMessage(TierMessages.ListTierExtents m) {
-            return new ListTierExtents(new VolumeId(m.getTier()), m.hasAfter() ? IdCodec.extent(m.getAfter()) : null);
-        }
-    }
+    record ListTierExtents(VolumeId tier, @Nullable ExtentId after) implements TierQuery<TierExtents> {}
 }

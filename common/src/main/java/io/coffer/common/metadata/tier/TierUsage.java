@@ -1,7 +1,6 @@
 package io.coffer.common.metadata.tier;
 
 import io.coffer.common.metadata.Reply;
-import io.coffer.proto.metadata.ReplyMessages;
 import io.coffer.proto.metadata.TierMessages;
 
 /**
@@ -13,7 +12,6 @@ import io.coffer.proto.metadata.TierMessages;
  */
 public record TierUsage(long extents, long bytes, long deleting, long queuedKeys, long pendingRestores)
         implements Reply {
-
     public static final TierUsage NONE = new TierUsage(0, 0, 0, 0, 0);
 
     public TierUsage plus(TierUsage other) {
@@ -33,11 +31,6 @@ public record TierUsage(long extents, long bytes, long deleting, long queuedKeys
                 .setQueuedKeys(queuedKeys)
                 .setPendingRestores(pendingRestores)
                 .build();
-    }
-
-    @Override
-    public void writeTo(ReplyMessages.Reply.Builder envelope) {
-        envelope.setTierUsage(toMessage());
     }
 
     public static TierUsage fromMessage(TierMessages.TierUsage m) {

@@ -2,7 +2,6 @@ package io.coffer.common.metadata.usage;
 
 import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.Reply;
-import io.coffer.proto.metadata.ReplyMessages;
 import io.coffer.proto.metadata.UsageMessages;
 import java.nio.ByteBuffer;
 
@@ -13,11 +12,6 @@ import java.nio.ByteBuffer;
  * @param next the key at which the pass continues; empty if it is complete
  */
 public record UsageExpiry(int horizon, ByteBuffer next) implements Reply {
-    @Override
-    public void writeTo(ReplyMessages.Reply.Builder envelope) {
-        envelope.setUsageExpiry(toMessage());
-    }
-
     public UsageMessages.UsageExpiry toMessage() {
         return UsageMessages.UsageExpiry.newBuilder()
                 .setHorizon(horizon)

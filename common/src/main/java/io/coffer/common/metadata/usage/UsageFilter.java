@@ -1,7 +1,5 @@
 package io.coffer.common.metadata.usage;
 
-import io.coffer.proto.metadata.UsageMessages;
-
 /**
  * Selects subjects. An empty name selects all, and a name also selects its deleted holders.
  *
@@ -30,18 +28,5 @@ public record UsageFilter(UsageSubject within, String tenant, String account, St
 
     private static boolean matches(String wanted, UsageName found) {
         return wanted.isEmpty() || wanted.equals(found.name());
-    }
-
-    UsageMessages.UsageFilter toMessage() {
-        return UsageMessages.UsageFilter.newBuilder()
-                .setWithin(within.toMessage())
-                .setTenant(tenant)
-                .setAccount(account)
-                .setBucket(bucket)
-                .build();
-    }
-
-    static UsageFilter fromMessage(UsageMessages.UsageFilter m) {
-        return new UsageFilter(UsageSubject.fromMessage(m.getWithin()), m.getTenant(), m.getAccount(), m.getBucket());
     }
 }

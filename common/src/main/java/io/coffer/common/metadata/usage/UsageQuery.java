@@ -1,10 +1,7 @@
 package io.coffer.common.metadata.usage;
 
-import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemGroupQuery;
-import io.coffer.proto.metadata.QueryMessages;
-import io.coffer.proto.metadata.UsageMessages;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -17,32 +14,8 @@ public sealed interface UsageQuery<R extends Reply> extends SystemGroupQuery<R> 
      * @param start the {@code next} of the previous page, or empty
      */
     record ReadUsage(UsageFilter filter, int depth, List<Integer> hours, ByteBuffer start, int limit)
-            implements UsageQuery<UsageTotalsReply> {
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getReadUsageBuilder()
-                    .setFilter(filter.toMessage())
-                    .setDepth(depth)
-                    .addAllHours(hours)
-                    .setStart(Messages.wrap(start))
-                    .setLimit(limit);
-        }
-
-        public static ReadUsage fromMessage(UsageMessages.ReadUsage m) {
-            return new ReadUsage(
-                    UsageFilter.fromMessage(m.getFilter()),
-                    m.getDepth(),
-                    m.getHoursList(),
-                    m.getStart().asReadOnlyByteBuffer(),
-                    m.getLimit());
-        }
-    }
+            implements UsageQuery<UsageTotalsReply> {}
 
     /** A page of the last recorded sizes other than zero. A size is negative if its bucket has changed its tenant or policy since. */
-    record ListRecordedSizes(long start) implements UsageQuery<SizesReply> {
-        @Override
-        public void writeTo(QueryMessages.Query.Builder envelope) {
-            envelope.getListRecordedSizesBuilder().setStart(start);
-        }
-    }
+    record ListRecordedSizes(long start) implements UsageQuery<SizesReply> {}
 }
