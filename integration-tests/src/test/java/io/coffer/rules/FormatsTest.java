@@ -27,7 +27,6 @@ final class FormatsTest {
 
     /** Classes that store nothing that another start would have to read, with the reason. */
     private static final Map<String, String> WITHOUT_FORMAT = Map.of(
-            "ClusterCommand", "decodes what others want to store",
             "NamedValue", "stores the values of its users, which are checked in its place",
             "SnapshotTable", "is for simulated disks",
             "DirectoryTarget", "stores what it is given, as backup.md describes it",
