@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** What opens a repository: a passphrase, a key file, or nothing, with which nothing is encrypted. It never shows itself. */
+/**
+ * The credential that opens a repository: a passphrase, a key file, or none, in which case nothing is encrypted. It is
+ * never printed.
+ */
 public final class BackupKey {
     /** Backups hold secrets: whoever can read such a repository has them. */
     public static final BackupKey NONE = new BackupKey(List.of());

@@ -49,7 +49,9 @@ public final class BackupReader {
                 .toList();
     }
 
-    /** The bytes of a file. What was read counts only when the end was reached: the stream fails there if anything was wrong. */
+    /**
+     * The bytes of a file. They are verified only at the end of the stream, which fails there if anything was wrong.
+     */
     public InputStream open(String path) throws IOException {
         BackupMessages.StoredFile file = files.get(path);
         if (file == null) {
@@ -72,7 +74,7 @@ public final class BackupReader {
     }
 
     /**
-     * Reads everything back. What is damaged is stored anew by the next backup that needs it.
+     * Reads everything back. A damaged piece is stored again by the next backup that needs it.
      *
      * @param progress told how many bytes were read, again and again
      * @throws DamagedException if a file can't be restored

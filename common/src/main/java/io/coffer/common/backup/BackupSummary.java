@@ -4,11 +4,11 @@ import io.coffer.common.id.ClusterId;
 import java.time.Instant;
 
 /**
- * What a closing record says of its backup.
+ * The summary of a backup, from its closing record.
  *
  * @param id sorts by time
- * @param bytes of all files
- * @param newBytes of them that the repository didn't have before
+ * @param bytes the total size of all files
+ * @param newBytes the part of {@code bytes} that the repository did not have before
  */
 public record BackupSummary(
         String id, Instant time, ClusterId cluster, ClusterPoint point, long files, long bytes, long newBytes) {}

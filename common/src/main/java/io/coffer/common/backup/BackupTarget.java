@@ -9,7 +9,7 @@ import java.util.List;
  * A place that keeps contents by name: a directory, or a prefix of a bucket. A name is {@code file} or {@code directory/file}, of lower-case
  * letters, digits and hyphens. {@link #toString} says where it is, for people. Thread-safe.
  *
- * <p>What one call has changed every later call sees, also from another machine.
+ * <p>Every call sees the changes of all earlier calls, also those from another machine.
  */
 public interface BackupTarget extends Closeable {
     /** The longest content. */

@@ -56,7 +56,7 @@ public final class BackupWriter implements Closeable {
      * Adds a file.
      *
      * @param path relative, with {@code /}; each only once
-     * @param length of the bytes, which must end there
+     * @param length the exact length of {@code content}
      */
     public void add(String path, long length, InputStream content) throws IOException {
         add(path, "", length, content);

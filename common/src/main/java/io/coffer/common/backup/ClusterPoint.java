@@ -8,8 +8,8 @@ import java.util.TreeMap;
 /**
  * Up to where a backup goes.
  *
- * @param release of the program that made it
- * @param appliedIndexes of each metadata group: the last log entry that is in it
+ * @param release the release of the program that made the backup
+ * @param appliedIndexes for each metadata group, the last log entry that the backup includes
  */
 public record ClusterPoint(String release, int clusterVersion, SortedMap<GroupId, Long> appliedIndexes) {
     public ClusterPoint {

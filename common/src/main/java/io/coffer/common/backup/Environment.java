@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 
 /**
- * What a repository asks the world for, and how much it does at a time.
+ * The clocks, threads and randomness that a repository uses, and the size of its units of work.
  *
  * @param pieceBytes the longest content that is stored as one; a few times as much is in memory
  */
@@ -54,7 +54,7 @@ record Environment(
         return bytes;
     }
 
-    /** Of so many bytes. */
+    /** Returns this many random bytes in hexadecimal. */
     String randomHex(int bytes) {
         return HexFormat.of().formatHex(randomBytes(bytes));
     }

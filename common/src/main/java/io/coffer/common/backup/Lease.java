@@ -79,7 +79,7 @@ final class Lease implements Closeable {
         }
     }
 
-    /** Of two who write at the same time at least one sees the other, and both step back then. */
+    /** Tries to take the lease. If two writers try at once, at least one sees the other and backs off. */
     private boolean tryTake() throws IOException {
         if (!target.list(DIRECTORY).isEmpty()) {
             return false;

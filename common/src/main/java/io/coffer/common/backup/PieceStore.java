@@ -48,7 +48,7 @@ final class PieceStore {
         }
     }
 
-    /** @param length of what comes, which must end there */
+    /** @param length the exact length of {@code bytes} */
     BackupMessages.StoredFile store(String path, long length, InputStream bytes) throws IOException {
         MessageDigest digest = newSha256();
         List<String> pieces = new ArrayList<>();

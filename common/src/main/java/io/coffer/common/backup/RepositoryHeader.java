@@ -17,8 +17,8 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * What opens a repository, and whose it is. There are two copies, because without it all backups are lost. Layout:
- * {@code docs/internals/formats/backup.md}.
+ * Names the owner of a repository and holds its wrapped key. There are two copies, because without it all backups are
+ * lost. Layout: {@code docs/internals/formats/backup.md}.
  */
 record RepositoryHeader(BackupMessages.RepositoryHeader message) {
     static final String NAME = "repository";

@@ -11,8 +11,9 @@ import java.util.Set;
 /**
  * Lists of pieces that no later backup may use: they are damaged, or about to be deleted.
  *
- * <p>Who deletes pieces withdraws them first, and then looks for new closing records. Who writes a closing record looks for withdrawals before and
- * after. So at least one of two notices the other, although neither waits.
+ * <p>A process that deletes pieces withdraws them first, and then looks for new closing records. A process that writes
+ * a closing record looks for withdrawals before and after. So at least one of two notices the other, although neither
+ * waits.
  */
 final class Withdrawals {
     private static final String DIRECTORY = "withdrawn";

@@ -19,7 +19,7 @@ public enum ChecksumAlgorithm {
     XXHASH3(8, false, true),
     XXHASH128(16, false, true);
 
-    /** What an object gets whose client names none. */
+    /** The algorithm for an object whose client names none. */
     public static final ChecksumAlgorithm DEFAULT = CRC64NVME;
 
     private final int digestBytes;

@@ -30,7 +30,10 @@ final class Crc64Slicing {
     private static final long[] T6 = TABLES[6];
     private static final long[] T7 = TABLES[7];
 
-    /** What a register whose byte {@code k} is {@code b}, all others zero, becomes when {@link #RUN_BYTES} zeros follow. */
+    /**
+     * Entry {@code [k][b]} is the register that results when {@link #RUN_BYTES} zeros are fed to a register whose byte
+     * {@code k} is {@code b} and whose other bytes are zero.
+     */
     private static final long[][] BEHIND_RUN = behindRun();
 
     private Crc64Slicing() {}

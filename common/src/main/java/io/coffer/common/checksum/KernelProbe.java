@@ -35,7 +35,10 @@ public final class KernelProbe {
     /** Between looks. It must stay below 50 ms, after which the JVM drops a method that is not called from its compiler's queue. */
     private static final long PAUSE_MILLIS = 20;
 
-    /** What a run of a compiled kernel may allocate beyond what the plain code does. One that is not compiled allocates megabytes. */
+    /**
+     * The most that a run of a compiled kernel may allocate beyond the plain code. One that is not compiled allocates
+     * megabytes.
+     */
     private static final long MAX_EXTRA_HEAP_BYTES = 32 * 1024;
 
     private final String name;

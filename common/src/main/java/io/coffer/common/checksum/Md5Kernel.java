@@ -31,7 +31,7 @@ final class Md5Kernel {
     private static final int WORDS_PER_BLOCK = Md5Scalar.BLOCK_BYTES / Integer.BYTES;
     private static final int BLOCKS_AT_ONCE = 8;
 
-    /** What {@link #compress} wants lengths to be multiples of. */
+    /** Lengths passed to {@link #compress} must be multiples of this. */
     static final int STEP_BYTES = BLOCKS_AT_ONCE * Md5Scalar.BLOCK_BYTES;
 
     /** Word {@code w} of lane {@code l}'s state at {@code w * LANES + l}. */
@@ -45,8 +45,8 @@ final class Md5Kernel {
     /**
      * Compresses {@code length} bytes of each of the first {@code count} lanes.
      *
-     * @param states of the lanes; updated
-     * @param data of the lanes, from the start of each array
+     * @param states the MD5 state of each lane; updated in place
+     * @param data the input of each lane, from the start of its array
      * @param length a multiple of {@link #STEP_BYTES}
      */
     void compress(int[][] states, byte[][] data, int count, int length) {

@@ -76,7 +76,7 @@ final class Md5LaneStream implements Md5Stream {
         return digest;
     }
 
-    /** @param tail what hasn't gone into the state, {@code length} of it */
+    /** @param tail the input that the state does not include yet; its first {@code length} bytes count */
     static byte[] finish(int[] state, byte[] tail, int length, long totalBytes) {
         int whole = length / Md5Scalar.BLOCK_BYTES * Md5Scalar.BLOCK_BYTES;
         Md5Scalar.compress(state, tail, 0, whole);

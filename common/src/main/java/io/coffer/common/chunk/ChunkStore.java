@@ -67,7 +67,7 @@ public interface ChunkStore {
      * Deletes chunks side by side, so that they share syncs and round trips.
      *
      * @param chunks at most {@value #MAX_DELETES}
-     * @return what became of each, in the same order
+     * @return the result for each chunk, in the same order
      */
     List<Deletion> deleteAll(List<ChunkAddress> chunks);
 

@@ -11,7 +11,8 @@ import java.util.Map;
  * The status of a disk as its own node reports it.
  *
  * @param liveBytes bytes of readable chunks
- * @param sequence of its last durable commit: it only rises, so a lower one than before is an old image of the disk
+ * @param sequence the number of the disk's last durable commit. It only rises, so a lower one than before reveals an
+ *     old image of the disk
  * @param reason why it isn't healthy, for people; empty when it is
  * @param obeyedRevision the highest revision of the cluster map that the disk's node has obeyed, as the disk remembers it; 0 if it
  *     doesn't. Metadata with a lower one were restored from an older copy

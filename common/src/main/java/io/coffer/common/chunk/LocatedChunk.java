@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
  * there, so a reader that checks the guard after reading knows that they were not overwritten.
  *
  * @param path absolute; empty if no other process finds it
- * @param offset of the first byte in the file
- * @param length of the chunk, in bytes
+ * @param offset the position of the chunk's first byte in the file
+ * @param length the chunk's length in bytes
  * @param checksums CRC32C of each 64 KiB block
  * @param guard at least {@value #MIN_GUARD_BYTES} bytes that no other file has, and this one only until the space is used again
  */

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** What all conversions to and from protobuf messages share. Byte fields are views, never copies, in both directions. */
+/**
+ * Shared code for conversions to and from protobuf messages. Byte fields are views, never copies, in both directions.
+ */
 public final class Messages {
     private Messages() {}
 

@@ -9,7 +9,7 @@ public final class NamedThreads implements ThreadFactory {
     private final String name;
     private final AtomicLong made = new AtomicLong();
 
-    /** Of the platform. */
+    /** Makes platform threads. */
     public NamedThreads(String name) {
         this(name, Threads.PLATFORM);
     }

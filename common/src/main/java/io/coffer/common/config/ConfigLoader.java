@@ -17,7 +17,7 @@ import java.util.Map;
  * <p>Defaults are what a record's constructor without parameters sets. Without one, every key must be given except lists and
  * optionals. A record's canonical constructor checks the values: its {@link IllegalArgumentException} becomes the message.
  *
- * <p>What it doesn't know it refuses, with one line that names the key and the nearest it knows.
+ * <p>An unknown key is refused with one line that names it and the nearest known key.
  */
 public final class ConfigLoader {
 

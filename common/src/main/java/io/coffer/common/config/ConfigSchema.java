@@ -135,7 +135,7 @@ public final class ConfigSchema {
         return keyOf(component).replace('-', '_').toUpperCase(Locale.ROOT);
     }
 
-    /** What a list or optional holds; anything else is its own element. */
+    /** The element type of a list or an optional; any other type is its own element type. */
     static Class<?> elementOf(Type type) {
         return switch (type) {
             case Class<?> plain -> plain;
@@ -149,7 +149,7 @@ public final class ConfigSchema {
         return type == List.class || type == Optional.class;
     }
 
-    /** What the constructor without parameters makes; null when there is none. */
+    /** The defaults, made by the no-argument constructor; null if the type has none. */
     static @Nullable Object defaultsOf(Class<?> type) {
         try {
             var constructor = type.getDeclaredConstructor();

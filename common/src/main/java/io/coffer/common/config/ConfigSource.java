@@ -11,7 +11,7 @@ import java.util.Set;
 /**
  * Where configuration comes from.
  *
- * @param name of the file, for messages
+ * @param name the file's name, for messages
  * @param yaml its content; empty for no file
  * @param environment the variables; those that begin with {@link #VARIABLE_PREFIX} count, and override the file. Those of Kubernetes'
  *     services are left out

@@ -37,7 +37,7 @@ final class RecordBinder {
     /**
      * Where a component is.
      *
-     * @param path of its section, with a dot at the end unless it is the root
+     * @param path the section's path, with a trailing dot unless it is the root
      * @param variable the beginning of its variables; empty where none can set it
      */
     private record Section(String path, String variable) {
@@ -305,7 +305,10 @@ final class RecordBinder {
         }
     }
 
-    /** What a record says of its values, with the place of the first key that it names, if that was given: else that of the section. */
+    /**
+     * Locates a record's rejection of its values: at the first key that the reason names, if that key was given, and
+     * otherwise at the section.
+     */
     private ConfigException refusal(Class<?> type, @Nullable ConfigNode node, Section section, String reason) {
         String problem = (section.path.isEmpty() ? "" : name(section) + ": ") + reason;
         Map<String, ConfigNode> entries = node instanceof Mapping mapping ? mapping.entries() : Map.of();

@@ -22,9 +22,9 @@ public record Striping(long extentLength, int data) {
     /**
      * The place of a byte, and the rest of its cell.
      *
-     * @param index of the chunk
-     * @param chunkOffset of the byte in that chunk
-     * @param cellOffset of the byte in its cell
+     * @param index the index of the chunk that holds the byte
+     * @param chunkOffset the byte's offset in that chunk
+     * @param cellOffset the byte's offset in its cell
      * @param left bytes from this one to the end of the cell
      */
     public record Place(int index, long chunkOffset, int cellOffset, int left) {}

@@ -4,7 +4,7 @@ package io.coffer.common.id;
 public record GroupId(int value) implements Comparable<GroupId> {
     public static final GroupId SYSTEM = new GroupId(0);
 
-    /** Of a store of one process, which has no others. */
+    /** The only bucket group of a single-node deployment. */
     public static final GroupId ONLY_BUCKETS = new GroupId(1);
 
     /** Forks get their ids from here on, above those of the groups with which a cluster can be founded. */

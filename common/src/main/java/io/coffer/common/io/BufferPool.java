@@ -178,7 +178,7 @@ public final class BufferPool implements Measured {
         return (long) bufferBytes * count;
     }
 
-    /** What exists, in use or not. */
+    /** The size of all allocated buffers, whether in use or not. */
     public long allocatedBytes() {
         synchronized (stack) {
             return (long) allocated * bufferBytes;

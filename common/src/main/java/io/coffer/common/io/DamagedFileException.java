@@ -14,7 +14,7 @@ public final class DamagedFileException extends IOException {
     private final String path;
     private final String problem;
 
-    /** @param path of the file, or of its directory if the file is not known */
+    /** @param path the path of the file, or of its directory if the file is not known */
     public DamagedFileException(String path, String problem, @Nullable Throwable cause) {
         super(path + " is damaged: " + problem, cause);
         this.path = path;

@@ -2,7 +2,7 @@ package io.coffer.common.io;
 
 import java.io.IOException;
 
-/** What Java does not offer for file descriptors that a native library has opened. */
+/** Operations that Java lacks for file descriptors that a native library has opened. */
 public final class Descriptors {
     private Descriptors() {}
 

@@ -106,7 +106,7 @@ public interface FileSystem {
     /** A held lock; closing releases it. */
     interface Lock extends Closeable {}
 
-    /** What the disk under the root holds; usable is what an unprivileged writer still gets. */
+    /** The size of the disk under the root; the usable bytes are those still available to an unprivileged writer. */
     record Space(long totalBytes, long usableBytes) {
         public Space {
             if (totalBytes < 0 || usableBytes < 0 || usableBytes > totalBytes) {

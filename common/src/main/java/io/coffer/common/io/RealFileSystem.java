@@ -44,7 +44,7 @@ public final class RealFileSystem implements FileSystem {
     /** Whether this disk punches holes; unknown until the first file was opened for writing. */
     private final AtomicReference<@Nullable Boolean> punchesHoles = new AtomicReference<>();
 
-    /** What is left to others, by the size of the disk. */
+    /** Computes from the disk's size how many bytes are left free for other users. */
     private final LongUnaryOperator keptBytes;
 
     /** How many users of this disk count its space, each a part. */

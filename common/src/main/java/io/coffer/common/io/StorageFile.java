@@ -45,7 +45,7 @@ public interface StorageFile extends Closeable {
      */
     void write(ByteBuffer source, long position) throws IOException;
 
-    /** What {@link #writeUncached} wants positions, lengths and memory addresses to be multiples of. */
+    /** Positions, lengths and memory addresses for {@link #writeUncached} must be multiples of this. */
     int UNCACHED_ALIGNMENT = 4096;
 
     /**

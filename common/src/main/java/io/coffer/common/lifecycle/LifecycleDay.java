@@ -3,10 +3,10 @@ package io.coffer.common.lifecycle;
 import java.time.Duration;
 
 /**
- * How long the days of rules are: days, but in tests. What is counted in days ends at a midnight, the first after the days have
- * passed.
+ * The length of a day in lifecycle rules, which only tests shorten. A period of days ends at the first midnight after
+ * the days have passed.
  *
- * @param millis of one day; midnights are its multiples since 1970
+ * @param millis the length of one day; midnights are its multiples since 1970
  */
 public record LifecycleDay(long millis) {
     public static final LifecycleDay REAL = new LifecycleDay(Duration.ofDays(1).toMillis());

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Which objects a rule is about: those that fulfil all of this.
  *
- * @param prefix of their keys; null where none was given, which is not the same when it is told
+ * @param prefix the key prefix; null if none was given, which responses distinguish from an empty one
  * @param tags they have all of them, perhaps more; in the order in which they were given
  * @param largerThan bytes; {@link #ANY_SIZE} for no bound
  * @param smallerThan bytes; {@link #ANY_SIZE} for no bound
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record LifecycleFilter(@Nullable String prefix, Map<String, String> tags, long largerThan, long smallerThan) {
     public static final long ANY_SIZE = -1;
 
-    /** Of a rule about everything. */
+    /** The filter that matches every object. */
     public static final LifecycleFilter ALL = ofPrefix(null);
 
     public LifecycleFilter {

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * A rule: what becomes of the objects that its filter covers.
  *
  * @param prefixOfRule whether the prefix was given in the old form, without a filter, and is told so again
- * @param expiration of objects; null for none
- * @param noncurrent what becomes of versions that aren't the newest; null for nothing
+ * @param expiration the expiration of current objects; null for none
+ * @param noncurrent the action on noncurrent versions; null for none
  * @param abortDays after which uploads in progress are aborted; 0 for never
  * @param allVersions whether an object that expires is removed with all versions of its key, instead of hidden by a delete marker
  */

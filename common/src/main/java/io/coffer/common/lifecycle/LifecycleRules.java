@@ -21,10 +21,13 @@ public record LifecycleRules(List<LifecycleRule> rules, boolean minimumVaries) {
     /** That something goes at a moment because of a rule. */
     public record Due(long millis, String rule) {}
 
-    /** What is known of a version. */
+    /** The properties of a version that rules depend on. */
     public record Facts(String key, long size, Map<String, String> tags, long modifiedMillis) {}
 
-    /** When an object goes if nobody replaces it; null for never. Of rules that agree about it the first is named. */
+    /**
+     * When an object goes if nobody replaces it; null for never. If several rules give the same time, the first is
+     * named.
+     */
     public @Nullable Due expiration(Facts object, LifecycleDay day) {
         Due first = null;
         for (LifecycleRule rule : rules) {
@@ -132,7 +135,7 @@ public record LifecycleRules(List<LifecycleRule> rules, boolean minimumVaries) {
                 .anyMatch(rule -> rule.enabled() && !rule.filter().tags().isEmpty());
     }
 
-    /** What the keys that any rule in force covers begin with. */
+    /** The longest common key prefix of all enabled rules. */
     public String commonPrefix() {
         String common = null;
         for (LifecycleRule rule : rules) {

@@ -50,7 +50,10 @@ public final class DrainForecast {
     /** @param allowed the disks to which the placement rule lets the member go */
     private record Departure(Slot slot, List<Disk> allowed, boolean fits) {}
 
-    /** @param reports of the dataservers that answer; the free bytes in the map cannot tell chunks from other files */
+    /**
+     * @param reports the disk reports of the dataservers that answer; the free bytes in the map cannot tell chunks from
+     *     other files
+     */
     public DrainForecast(ClusterMap map, Collection<DiskStatus> reports) {
         this.map = map;
         this.domains = new FailureDomains(map);

@@ -33,7 +33,7 @@ public final class CallerIdentity implements ServerInterceptor {
     }
 
     /**
-     * Who makes the call that this thread handles.
+     * The caller of the RPC that this thread handles.
      *
      * @throws StatusRuntimeException UNAUTHENTICATED if it showed no certificate
      */

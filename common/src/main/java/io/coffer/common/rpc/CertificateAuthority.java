@@ -53,7 +53,7 @@ public final class CertificateAuthority {
      */
     static final Duration BACKDATED = Duration.ofDays(366);
 
-    /** What it was in the first certificates. */
+    /** The backdating of the earliest certificates. */
     static final Duration ONCE_BACKDATED = Duration.ofDays(1);
 
     /** Names and addresses in one certificate: far more than a node has. */
@@ -65,7 +65,7 @@ public final class CertificateAuthority {
     private static final int SERIAL_BITS = 127;
     private static final Pattern SUBJECT = Pattern.compile("CN=coffer authority ([0-9a-f-]{36})");
 
-    /** What a host name may be: RFC 1123, without a wildcard. */
+    /** A valid host name by RFC 1123, without a wildcard. */
     private static final Pattern HOST = Pattern.compile(
             "(?=.{1,253}$)[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*");
 
@@ -105,7 +105,7 @@ public final class CertificateAuthority {
         }
     }
 
-    /** What {@link #encode} made. */
+    /** Decodes the output of {@link #encode}. */
     public static CertificateAuthority decode(byte[] pem, SecureRandom random) throws IOException {
         Pem parts = Pem.decode(pem);
         if (parts.keys().size() != 1
@@ -131,7 +131,7 @@ public final class CertificateAuthority {
         }
     }
 
-    /** What is in a file; empty if it is missing. */
+    /** Loads the authority from a file; empty if the file is missing. */
     public static Optional<CertificateAuthority> load(FileSystem directory, String file, SecureRandom random)
             throws IOException {
         return directory.exists(file)

@@ -23,8 +23,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS between the processes: 1.3 only, both sides show certificates of the cluster, by BoringSSL where its native library loads. What
- * is made here asks for the identity at every handshake, so that a renewed one needs no restart. Thread-safe.
+ * Mutual TLS 1.3 between the processes, with the cluster's certificates. It uses BoringSSL where the native library
+ * loads. The contexts made here fetch the identity at every handshake, so a renewed certificate needs no restart.
+ * Thread-safe.
  */
 public final class ClusterTls {
     private static final String PROTOCOL = "TLSv1.3";
@@ -34,14 +35,14 @@ public final class ClusterTls {
     private final WallClock clock;
     private final X509ExtendedKeyManager keys;
 
-    /** Of a process that knows of no removed nodes, and of no clock but its host's. */
+    /** For a process that knows of no removed nodes and uses its host's clock. */
     public ClusterTls(Supplier<NodeIdentity> identity) {
         this(identity, node -> false, WallClock.SYSTEM);
     }
 
     /**
-     * @param removed whether a node was removed from the cluster, as far as is known: then its certificate is worth nothing any more
-     * @param clock by which certificates are valid: the cluster's, where that is known
+     * @param removed tells whether a node is known to have been removed, in which case its certificate is rejected
+     * @param clock the clock for the validity of certificates: the cluster's, where that is known
      */
     public ClusterTls(Supplier<NodeIdentity> identity, Predicate<NodeId> removed, WallClock clock) {
         this.identity = identity;
@@ -56,8 +57,9 @@ public final class ClusterTls {
     }
 
     /**
-     * For a gRPC server that also those reach who have no certificate yet: {@link CallerIdentity} must keep them from everything but
-     * joining. A certificate that is shown must be the cluster's here, too, but may be a removed node's: it is for {@link Removal} to tell it so.
+     * For a gRPC server that also accepts callers without a certificate, which {@link CallerIdentity} must restrict to
+     * joining. A presented certificate must still be the cluster's, but may be that of a removed node, so that
+     * {@link Removal} can tell the node.
      */
     public ServerCredentials joinableServer() {
         return server(ClientAuth.OPTIONAL, new ClusterTrust(identity, anyRole(), node -> false, clock));
@@ -108,7 +110,9 @@ public final class ClusterTls {
         }
     }
 
-    /** For the chunk channel's clients: their handlers must be made with the host that is called, which is checked. */
+    /**
+     * For the chunk channel's clients. Their handlers must be created with the server's host name, which is verified.
+     */
     public SslContext chunkClient() {
         return chunkClient(provider());
     }
@@ -127,17 +131,17 @@ public final class ClusterTls {
         }
     }
 
-    /** At a third of the JDK's cost per byte. */
+    /** Prefers BoringSSL, which costs a third as much per byte as the JDK. */
     private static SslProvider provider() {
         return OpenSsl.isAvailable() ? SslProvider.OPENSSL_REFCNT : SslProvider.JDK;
     }
 
-    /** What this node shows, for libraries with a TLS of their own. */
+    /** This node's key and certificate, for libraries that set up TLS themselves. */
     public X509ExtendedKeyManager keyManager() {
         return keys;
     }
 
-    /** Whom this node trusts, for libraries with a TLS of their own. */
+    /** Trusts the cluster's nodes in these roles, for libraries that set up TLS themselves. */
     public X509ExtendedTrustManager trustManager(Set<Node.Role> peers) {
         return new ClusterTrust(identity, peers, removed, clock);
     }

@@ -102,7 +102,7 @@ public final class Invitation {
         return secret;
     }
 
-    /** What the cluster keeps in place of the secret. */
+    /** The hash that the cluster stores in place of the secret. */
     public byte[] secretHash() {
         return sha256(secret);
     }

@@ -7,7 +7,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What an authority answers to a request for a certificate. */
+/** Reads the certificate chain that the authority has issued. */
 final class IssuedChain {
     private IssuedChain() {}
 

@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes this process a node of a cluster that invited it. Nothing is sent to a server that isn't of that cluster. What was decided is
- * on disk before it is sent, and what was got before it is used: a crash at any point is followed by the same request, which is
- * answered again. Used by one thread at a time.
+ * Makes this process a node of a cluster that invited it. Nothing is sent to a server that isn't of that cluster. The
+ * request is on disk before it is sent, and the answer before it is used, so after a crash at any point the same
+ * request is sent and answered again. Used by one thread at a time.
  */
 public final class JoinClient {
     private static final Logger LOG = LoggerFactory.getLogger(JoinClient.class);
@@ -53,9 +53,9 @@ public final class JoinClient {
     }
 
     /**
-     * Who wants to join.
+     * The node that asks to join.
      *
-     * @param name what people call it; may be empty
+     * @param name the node's display name; may be empty
      * @param hosts names and addresses at which others reach it
      */
     public record Applicant(Node.Role role, String name, List<String> hosts) {
@@ -64,7 +64,7 @@ public final class JoinClient {
         }
     }
 
-    /** Who this process is, if it has joined and its certificate is still valid. */
+    /** This process's identity, if it has joined and its certificate is still valid. */
     public Optional<NodeIdentity> joined() throws IOException {
         Optional<NodeIdentity> found = NodeIdentity.load(keys);
         return found.filter(identity -> identity.expires().isAfter(clock.now()));

@@ -21,8 +21,8 @@ import java.util.Optional;
 import org.bouncycastle.util.IPAddress;
 
 /**
- * What a node proves who it is with, and knows the others by. Kept in one file, so that key and certificate are always each other's:
- * {@code docs/internals/formats/node-identity.md}.
+ * A node's key and certificate chain, and the authority by which it verifies other nodes. Kept in one file, so that key
+ * and certificate are always each other's: {@code docs/internals/formats/node-identity.md}.
  *
  * @param chain its certificate, then those between it and the authority (none so far)
  * @param authority the certificate that every node's chain must end in
@@ -78,7 +78,7 @@ public record NodeIdentity(
         return new NodeIdentity(self.cluster(), self.node(), self.role(), key, chain, authority);
     }
 
-    /** What is in a directory; empty if there is nothing. */
+    /** Loads the identity from a directory; empty if there is none. */
     public static Optional<NodeIdentity> load(FileSystem directory) throws IOException {
         if (!directory.exists(FILE)) {
             return Optional.empty();

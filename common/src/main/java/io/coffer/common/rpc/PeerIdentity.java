@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
-/** Who a certificate says that its holder is: the URI {@code coffer:CLUSTER/ROLE/NODE} among its subject's names. */
+/** The identity of a certificate's holder: the URI {@code coffer:CLUSTER/ROLE/NODE} among its subject's names. */
 public record PeerIdentity(ClusterId cluster, Node.Role role, NodeId node) {
     private static final int URI_NAME = 6;
     private static final Pattern FORM = Pattern.compile("coffer:([0-9a-f-]{36})/([a-z]+)/([0-9a-f-]{36})");
@@ -43,7 +43,7 @@ public record PeerIdentity(ClusterId cluster, Node.Role role, NodeId node) {
     }
 
     /**
-     * Who is at the other end of a session.
+     * The identity of a TLS session's peer.
      *
      * @throws CertificateException if that is nobody who names a node
      */

@@ -11,15 +11,15 @@ import java.security.cert.CertificateException;
 import java.util.List;
 
 /**
- * What a node that is about to join has decided: kept until the join is done, so that a crash on the way is followed by the same
- * request. {@code docs/internals/formats/node-identity.md} describes the file.
+ * The id, key and request of a node that is joining. They are kept until the join is done, so that the same request is
+ * sent after a crash. {@code docs/internals/formats/node-identity.md} describes the file.
  *
  * @param request PKCS#10 for the key, with the node's id for its subject
  */
 record PendingJoin(NodeId node, PrivateKey key, ByteString request) {
     static final String FILE = "joining.pem";
 
-    /** @param node who to be if nothing was decided yet */
+    /** @param node the id to use if no join is pending */
     static PendingJoin find(FileSystem directory, NodeId node, SecureRandom random) throws IOException {
         if (directory.exists(FILE)) {
             return load(directory);

@@ -37,7 +37,7 @@ public final class ClusterKey {
         return new ClusterKey(made);
     }
 
-    /** What is in a directory; empty if there is nothing. */
+    /** Loads the key from a directory; empty if there is none. */
     public static Optional<ClusterKey> load(FileSystem directory) throws IOException {
         if (!directory.exists(FILE)) {
             return Optional.empty();

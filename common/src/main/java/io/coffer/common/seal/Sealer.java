@@ -12,8 +12,9 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Seals secrets with the cluster's key, so that metadata alone gives none away. What the secret is of is authenticated with it: one
- * that was moved elsewhere doesn't open. Layout: {@code docs/internals/formats/sealed-secret.md}. Thread-safe.
+ * Seals secrets with the cluster's key, so that metadata alone gives none away. The name of the secret's owner is
+ * authenticated with it, so a secret that was moved to another owner does not open. Layout:
+ * {@code docs/internals/formats/sealed-secret.md}. Thread-safe.
  */
 public final class Sealer {
     private static final byte VERSION = 1;
@@ -32,7 +33,7 @@ public final class Sealer {
         this.random = random;
     }
 
-    /** @param of what the secret belongs to, which must be told again to open it */
+    /** @param of the name of the secret's owner, which is needed again to open it */
     public ByteBuffer seal(String of, byte[] secret) {
         byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class LookAlikes {
     private LookAlikes() {}
 
-    /** What the character is called; null for one that isn't mistaken for another. */
+    /** The character's name; null if it is not easily mistaken for another. */
     public static @Nullable String name(char c) {
         return switch (c) {
             case '\u00a0', '\u2007', '\u202f' -> "a no-break space";

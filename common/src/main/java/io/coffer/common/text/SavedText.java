@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
  * UTF-16 where one of its first two bytes is zero, which no character of such text is.
  */
 public final class SavedText {
-    /** What a lenient decoder puts in the place of bytes that are no character. */
+    /** The replacement character, which a lenient decoder substitutes for invalid bytes. */
     public static final char NO_CHARACTER = '\ufffd';
 
     private static final char BYTE_ORDER_MARK = '\ufeff';

@@ -40,7 +40,7 @@ public final class ClusterClock implements WallClock, InstantSource {
         return own.millis();
     }
 
-    /** What is added to this host's time. */
+    /** The offset that is added to this host's time. */
     public long offsetMillis() {
         return offsetMillis;
     }
@@ -50,7 +50,7 @@ public final class ClusterClock implements WallClock, InstantSource {
         return known;
     }
 
-    /** @param clusterMillis what the time is now, for the cluster */
+    /** @param clusterMillis the cluster's current time */
     public void learn(long clusterMillis) {
         known = true;
         long offset = clusterMillis - own.millis();

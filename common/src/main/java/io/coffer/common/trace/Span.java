@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A piece of work in a trace, from its beginning to its {@link #end}. Thread-safe. */
 public interface Span {
-    /** Of work that isn't traced. */
+    /** The span of untraced work. */
     Span NONE = new Span() {
         @Override
         public @Nullable TraceParent link() {
@@ -33,7 +33,7 @@ public interface Span {
         SERVER
     }
 
-    /** What spans below it hang on; null of work that isn't traced. */
+    /** The parent for child spans; null for untraced work. */
     @Nullable
     TraceParent link();
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Immutable
 public record TraceParent(long traceHigh, long traceLow, long span, boolean sampled) {
-    /** Of W3C's trace context. */
+    /** The header of the W3C trace context. */
     public static final String HEADER = "traceparent";
 
     /** On the wire between our own processes. */

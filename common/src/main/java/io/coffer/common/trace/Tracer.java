@@ -7,7 +7,7 @@ public interface Tracer {
     /**
      * Begins a span.
      *
-     * @param parent what it hangs on; null for the first of a trace
+     * @param parent the parent span; null for the root of a trace
      * @return {@link Span#NONE} if the trace isn't wanted
      */
     Span begin(Span.Kind kind, String name, @Nullable TraceParent parent);

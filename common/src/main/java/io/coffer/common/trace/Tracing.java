@@ -33,13 +33,13 @@ public final class Tracing {
         return current == null ? Span.NONE : current.begin(Span.Kind.SERVER, name, client);
     }
 
-    /** What another process of the cluster asked for; none if that isn't traced. */
+    /** Begins the server span of a call from another process of the cluster; none if the caller is not traced. */
     public static Span serve(String name, @Nullable TraceParent caller) {
         Tracer current = tracer;
         return current == null || caller == null ? Span.NONE : current.begin(Span.Kind.SERVER, name, caller);
     }
 
-    /** What this thread asks another process for; none if its work isn't traced. */
+    /** Begins the client span of a call to another process; none if this thread's work is not traced. */
     public static Span call(String name) {
         Tracer current = tracer;
         if (current == null) {

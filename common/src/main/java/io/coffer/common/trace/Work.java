@@ -4,14 +4,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
 /**
- * What a thread works for. It belongs to one thread at a time: who hands work to another thread takes {@link #current} along and
- * {@linkplain #enter enters} it there.
+ * The request on whose behalf a thread works. It belongs to one thread at a time: code that hands work to another
+ * thread passes {@link #current} along and {@linkplain #enter enters} it there.
  *
  * @param request the id that the client of the request was told; empty for work that no client asked for
- * @param span what spans of this work hang on; null if it isn't traced
+ * @param span the parent of this work's spans; null if it is not traced
  */
 public record Work(String request, @Nullable TraceParent span) {
-    /** Of the logging context, as the log's format names it. */
+    /** The key of the request id in the logging context, as the log's format names it. */
     public static final String LOG_KEY = "request";
 
     /** Nobody's. */
@@ -35,13 +35,13 @@ public record Work(String request, @Nullable TraceParent span) {
         this(request, null);
     }
 
-    /** Of this thread. */
+    /** The work of the calling thread. */
     public static Work current() {
         Work current = CURRENT.get();
         return current == null ? NONE : current;
     }
 
-    /** What another process says that it works for; nobody's if that is no id. */
+    /** The work with a request id from another process; {@link #NONE} if the id is missing or malformed. */
     public static Work from(@Nullable String request) {
         return request == null || request.isEmpty() || !isId(request) ? NONE : new Work(request);
     }

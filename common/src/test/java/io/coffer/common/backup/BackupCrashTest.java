@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 final class BackupCrashTest {
     private static final long SEED = Seeds.one();
 
-    /** What was done before the disk failed, and what has to be there. */
+    /** The operations before the disk failed, and the backups that must survive. */
     private static final class Life {
         private final ManualTime time = new ManualTime(1_800_000_000_000L);
         private final Environment environment = TestEnvironment.of(new SplittableRandom(SEED), time);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What every place for backups does. */
+/** The contract of every {@link BackupTarget}. */
 public abstract class BackupTargetContract {
 
     /** An empty one. */

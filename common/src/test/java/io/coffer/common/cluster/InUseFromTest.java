@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  * the option {@code since_version}, as docs/internals/extending.md describes.
  */
 class InUseFromTest {
-    /** What servers may ignore that don't know it, as no row depends on it. */
+    /** Fields that older servers may ignore, because no row depends on them. */
     private static final Set<String> IGNORED = Set.of(
             "CommandBatch.failures",
             "CommandBatch.failures_as_of",

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What every {@link FileSystem} does; each implementation's test extends it. */
+/** The contract of every {@link FileSystem}; each implementation's test extends it. */
 public abstract class FileSystemContract {
     protected FileSystem files;
 

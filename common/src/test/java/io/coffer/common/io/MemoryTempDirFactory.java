@@ -9,9 +9,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDirFactory;
 
 /**
- * Makes the temporary directories of tests in memory, where this machine has room there: a test that opens a database a hundred times
- * would otherwise wait for the disk most of its time. What a power cut leaves is tested with simulated disks, and with real ones in the
- * integration tests.
+ * Makes the temporary directories of tests in memory, where this machine has room there: a test that opens a database a
+ * hundred times would otherwise wait for the disk most of its time. Power cuts are tested with simulated disks, and
+ * with real ones in the integration tests.
  */
 @NullMarked
 public final class MemoryTempDirFactory implements TempDirFactory {

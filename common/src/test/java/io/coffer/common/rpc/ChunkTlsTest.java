@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Who gets through to the chunk channel's server, by BoringSSL and by the JDK. */
+/** Tests which peers the chunk channel's server accepts, with BoringSSL and with the JDK. */
 final class ChunkTlsTest {
     private final TestAuthority cluster = new TestAuthority();
     private final NodeIdentity server = cluster.node(Node.Role.DATASERVER);

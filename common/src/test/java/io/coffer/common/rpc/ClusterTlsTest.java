@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Who gets through to a gRPC server, over real connections on the loopback. */
+/** Tests which peers a gRPC server accepts, over real connections on the loopback. */
 final class ClusterTlsTest {
     private final TestAuthority cluster = new TestAuthority();
     private final NodeIdentity server = cluster.node(Node.Role.METASERVER);

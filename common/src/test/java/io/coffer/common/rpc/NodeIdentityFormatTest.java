@@ -86,7 +86,7 @@ final class NodeIdentityFormatTest {
                 .isEqualTo(authority.certificate().getSubjectX500Principal());
     }
 
-    /** What an operator carries to a new node. */
+    /** An operator copies this token to a new node. */
     @Test
     void aJoinTokenHasThreeParts() {
         String token =

@@ -32,7 +32,7 @@ public final class Simulation implements Threads, Ticker, WallClock {
     /** So that a thread that looks at the clock until it moves gets on. */
     private static final long STEP_NANOS = 1_000;
 
-    /** Of so many points all would be taken. */
+    /** The probability 1, in the fixed-point scale of the probabilities here. */
     private static final int ONE = 1 << 20;
 
     /** Pauses are shorter than two to the power of this, in nanoseconds: up to half a second. */
@@ -46,17 +46,23 @@ public final class Simulation implements Threads, Ticker, WallClock {
     private final Random random;
     private final Unblocker unblocker = new Unblocker();
 
-    /** Who can go on, by number. */
+    /** The runnable turns, by number. */
     private final TreeMap<Integer, Turn> ready = new TreeMap<>();
 
-    /** Who can go on because a monitor came free, or after a wait for the JVM: added by threads of the JVM. Guarded by itself. */
+    /**
+     * The turns that became runnable because a monitor was released or a wait for the JVM ended; JVM threads add them.
+     * Guarded by itself.
+     */
     private final List<Turn> unblocked = new ArrayList<>();
 
     private final List<SimulatedThread> threads = new ArrayList<>();
     private final PriorityQueue<Timer> timers =
             new PriorityQueue<>(Comparator.comparingLong(Timer::nanos).thenComparingLong(Timer::number));
 
-    /** Of {@link #ONE}; different from run to run, as some mistakes want many switches and some want few. */
+    /**
+     * The probability of a thread switch, out of {@link #ONE}. It varies between runs, because some bugs need many
+     * switches and others few.
+     */
     private final int switches;
 
     private final int pauses;
@@ -139,7 +145,7 @@ public final class Simulation implements Threads, Ticker, WallClock {
         return thread;
     }
 
-    /** What happens in a simulation. */
+    /** The code that a simulation runs. */
     @FunctionalInterface
     public interface Scenario {
         /** On the first thread. */

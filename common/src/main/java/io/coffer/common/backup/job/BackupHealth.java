@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What an operator has to know about the backups of a cluster.
+ * The health of a cluster's backups, as shown to operators.
  *
  * @param lastMillis when the newest whole backup was made; 0 if there is none
  * @param overdue whether that is too long ago. A cluster that has neither a backup nor a schedule is not overdue
- * @param problem what is wrong, in a sentence or two; empty if nothing is
+ * @param problem a description of the problem in a sentence or two; empty if there is none
  */
 public record BackupHealth(long lastMillis, boolean overdue, String problem) {
     public static final BackupHealth NONE = new BackupHealth(0, false, "");

@@ -38,7 +38,7 @@ public record BackupJob(
      * @param bytes how much of {@code totalBytes} is in the place
      * @param newBytes how much of it the place didn't have before
      * @param backup the id of the backup; empty until it is whole
-     * @param problem what went wrong, in a sentence; empty if nothing did
+     * @param problem the failure, in a sentence; empty if there was none
      */
     public record Progress(State state, long bytes, long totalBytes, long newBytes, String backup, String problem) {
         static final Progress WAITING = new Progress(State.WAITING, 0, 0, 0, "", "");

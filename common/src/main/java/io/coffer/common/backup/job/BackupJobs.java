@@ -44,7 +44,7 @@ public final class BackupJobs {
     private final NamedValue<BackupMarks, BackupException> marks;
     private final InstantSource clock;
 
-    /** @param sealer of the cluster's key */
+    /** @param sealer seals with the cluster's key */
     public BackupJobs(MetadataClient metadata, Sealer sealer, InstantSource clock, RandomGenerator random) {
         this.calls = new TimedCalls<>(metadata, clock::millis, random, TIMEOUT, BackupJobs::failure);
         this.agenda = new NamedValue<>(

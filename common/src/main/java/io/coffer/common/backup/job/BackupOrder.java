@@ -6,11 +6,11 @@ import io.coffer.proto.backup.JobMessages;
  * Where an operator wants a backup to go, with the secrets that open the place.
  *
  * @param location an absolute path on the host that writes, or {@code s3://BUCKET/PREFIX}
- * @param key what the backup is encrypted with, in Base64; empty for no encryption
+ * @param key the backup's encryption key, in Base64; empty for no encryption
  * @param takeOver whether to continue backups that were made before a restore
  * @param endpoint where the bucket is; empty for a directory, like the region and the key pair
  * @param node the name of the metaserver that must write the backup; empty for any
- * @param sessionToken of temporary keys; empty for permanent ones
+ * @param sessionToken the token of temporary keys; empty for permanent ones
  * @param authorities certificates in PEM that are trusted for the endpoint beside those of the Java runtime; may be empty
  */
 public record BackupOrder(

@@ -4,25 +4,25 @@ import java.time.Duration;
 
 /** The limits of the chunk client. */
 final class ChunkClientLimits {
-    /** Requests that carry more go over the connections for bulk, so that short ones needn't queue behind them. */
+    /** Larger requests use the bulk connections, so that short ones need not queue behind them. */
     static final long MAX_SMALL_BYTES = 64 << 10;
 
-    /** Bytes of one connection handed to Netty and not yet to the kernel; who has more waits. */
+    /** The most bytes of one connection that Netty has not yet passed to the kernel; writers wait beyond that. */
     static final int MAX_OUTBOUND_BYTES = 4 << 20;
 
     /** A write flushes after so many bytes. Each flush wakes a thread here and one on the dataserver. */
     static final int FLUSH_BYTES = 512 << 10;
 
-    /** How often a connection asks whether its peer lives, and looks for streams whose time is up. */
+    /** How often a connection pings its peer and checks its streams for timeouts. */
     static final Duration TICK = Duration.ofMillis(500);
 
-    /** A peer of which nothing is heard for so long is taken for dead: four missed answers. */
+    /** A peer that is silent for this long, which is four missed pings, is considered dead. */
     static final Duration SILENCE = Duration.ofSeconds(2);
 
-    /** From the first packet to the welcome of a peer that may just be starting, and busy. */
+    /** The time from the first packet to the peer's welcome. It allows for a peer that is starting and busy. */
     static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
-    /** After a failed connect; twice as long after each more, up to the greatest. */
+    /** The pause after a failed connect. It doubles with each further failure, up to {@link #MAX_BACKOFF}. */
     static final Duration FIRST_BACKOFF = Duration.ofMillis(50);
 
     static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
@@ -30,13 +30,15 @@ final class ChunkClientLimits {
     /** Files of a dataserver on this host that are kept open. */
     static final int MAX_LOCAL_FILES = 256;
 
-    /** They are closed when they weren't read for this long: a disk can be unmounted soon after its last read. */
+    /**
+     * Local files are closed after this time without a read, so that a disk can be unmounted soon after its last read.
+     */
     static final Duration IDLE_LOCAL_FILE = Duration.ofSeconds(5);
 
-    /** Chunks of one dataserver on this host whose places are remembered: 4 KiB each at most. */
+    /** The most cached chunk locations for one dataserver on this host; each takes at most 4 KiB. */
     static final int MAX_LOCAL_PLACES = 4096;
 
-    /** Before a dataserver's files are tried again after they could not be opened. */
+    /** The pause before a dataserver's files are tried again after they could not be opened. */
     static final Duration LOCAL_RETRY = Duration.ofMinutes(1);
 
     private ChunkClientLimits() {}

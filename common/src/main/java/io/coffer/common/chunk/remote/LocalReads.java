@@ -65,7 +65,7 @@ final class LocalReads implements AutoCloseable {
      * Fills the target from an offset of the chunk. If that can't be done without waiting for the disk, it returns false, the target's position
      * is where it was, and the dataserver has to be asked.
      *
-     * @throws ChunkException what the dataserver says when it is asked where the chunk is
+     * @throws ChunkException if the dataserver fails to locate the chunk
      */
     boolean read(ChunkAddress chunk, long offset, ByteBuffer target, Locator locator) throws ChunkException {
         if (triedAgainNanos - System.nanoTime() > 0) {

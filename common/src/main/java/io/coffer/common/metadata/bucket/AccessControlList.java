@@ -3,7 +3,7 @@ package io.coffer.common.metadata.bucket;
 import io.coffer.proto.metadata.ValueMessages;
 import java.util.List;
 
-/** Who may do what with a bucket or an object, beside what policies say. Who owns it is told elsewhere. */
+/** The grants on a bucket or an object, which apply in addition to policies. The owner is stored elsewhere. */
 public record AccessControlList(List<Grant> grants) {
     /** More than these are in no list: Amazon's bound. */
     public static final int MAX_GRANTS = 100;
@@ -15,7 +15,7 @@ public record AccessControlList(List<Grant> grants) {
         grants = List.copyOf(grants);
     }
 
-    /** What is granted. */
+    /** The permission that a grant gives. */
     public enum Permission {
         READ,
         WRITE,
@@ -52,7 +52,7 @@ public record AccessControlList(List<Grant> grants) {
 
     /** To whom. */
     public sealed interface Grantee {
-        /** @param canonicalId of the account */
+        /** @param canonicalId the account's canonical id */
         record User(String canonicalId) implements Grantee {}
 
         /** Everybody, signed requests or not. */

@@ -75,7 +75,10 @@ public record Bucket(
         return new BucketName(tenant, name).toString();
     }
 
-    /** What somebody of a tenant calls it: its name, or its {@link #qualifiedName} if it is in another tenant. */
+    /**
+     * The bucket's name for a sender in this tenant: its plain name, or its {@link #qualifiedName} if it is in another
+     * tenant.
+     */
     public String nameIn(String sendersTenant) {
         return tenant.equals(sendersTenant) ? name : qualifiedName();
     }

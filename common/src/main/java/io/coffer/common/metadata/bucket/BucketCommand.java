@@ -114,9 +114,9 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
     }
 
     /**
-     * Changes one setting of a bucket. INVALID_BUCKET_STATE when others forbid it: versioning can't be suspended where versions can be
-     * locked, and they can be locked only where versioning is enabled. What partitions must know too is in force when they have it
-     * and {@link NoteSettingsApplied} says so.
+     * Changes one setting of a bucket. INVALID_BUCKET_STATE when others forbid it: versioning can't be suspended where
+     * versions can be locked, and they can be locked only where versioning is enabled. A setting that partitions also
+     * need takes effect once they have it and {@link NoteSettingsApplied} confirms that.
      */
     record SetBucketSetting(BucketId bucket, BucketSetting setting) implements BucketCommand<BucketReply> {
         @Override
@@ -170,7 +170,8 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
      * Stores a document of a bucket in the place of the one before.
      *
      * @param content null to have none
-     * @param ifRevision of the document that it is to replace, 0 for none; another one is refused with STALE_EPOCH. Null to replace whichever
+     * @param ifRevision the revision of the document to replace, or 0 if there must be none; any other is refused with
+     *     STALE_EPOCH. Null to replace whichever
      */
     record SetBucketDocument(
             BucketId bucket,

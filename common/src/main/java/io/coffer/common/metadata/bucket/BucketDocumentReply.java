@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 /**
  * One document of a bucket.
  *
- * @param revision of the bucket that brought it
+ * @param revision the bucket's revision at which the document was stored
  */
 public record BucketDocumentReply(long revision, ByteBuffer content) implements Reply {
     public BucketDocumentReply {

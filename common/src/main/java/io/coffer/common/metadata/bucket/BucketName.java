@@ -38,7 +38,7 @@ public record BucketName(String tenant, String name) {
         return tenant.isEmpty() ? fold(name) : foldedInAnyTenant(name) + tenant;
     }
 
-    /** What the folded forms of a name begin with in all tenants. */
+    /** The prefix that the folded forms of a name share across all tenants. */
     public static String foldedInAnyTenant(String name) {
         return fold(name) + BEFORE_TENANT;
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of a bucket: the small ones that any request may need, and which documents there are.
  *
- * @param partition what its partitions must know too
+ * @param partition the settings that the bucket's partitions also need
  * @param ownership null where there are no ownership controls
  * @param publicAccessBlock null where there is none
  * @param accelerationSuspended whether acceleration was switched off explicitly, which changes nothing but what is told
@@ -28,7 +28,7 @@ public record BucketSettings(
         Map<DocumentKind, Long> documents,
         long revision,
         long applied) {
-    /** Of a bucket that nobody has set anything of. */
+    /** The settings of a bucket that has never been configured. */
     public static final BucketSettings UNSET = of(Versioning.UNVERSIONED);
 
     public BucketSettings {

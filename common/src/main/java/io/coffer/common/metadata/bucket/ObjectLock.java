@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whether a bucket's versions can be locked, which once it is so stays so.
  *
- * @param defaultRetention of new versions that come without one; null for none
+ * @param defaultRetention the retention of new versions that are written without one; null for none
  */
 public record ObjectLock(boolean enabled, @Nullable DefaultRetention defaultRetention) {
     public static final ObjectLock OFF = new ObjectLock(false, null);

@@ -4,8 +4,8 @@ import io.coffer.proto.metadata.ValueMessages;
 import java.util.List;
 
 /**
- * What of a bucket's settings decides which data is kept. Its partitions have them too and go by their own, so that a gateway with an
- * old view of the bucket can't lose anything.
+ * The bucket settings that decide which data is kept. Its partitions have them too and go by their own, so that a
+ * gateway with an old view of the bucket can't lose anything.
  *
  * @param revision the bucket's revision that brought them; 0 where nobody has told a partition yet, which then goes by what commands
  *     say
@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record PartitionSettings(
         Versioning versioning, ObjectLock lock, long revision, PolicyChange policyChange, List<Long> quotas) {
-    /** Of a partition that was never told any. */
+    /** The settings of a partition that has never received any. */
     public static final PartitionSettings UNTOLD = new PartitionSettings(Versioning.UNVERSIONED, ObjectLock.OFF, 0);
 
     public PartitionSettings {
@@ -24,7 +24,10 @@ public record PartitionSettings(
         this(versioning, lock, revision, PolicyChange.NONE, List.of());
     }
 
-    /** What holds for a command that believes in {@code told}. */
+    /**
+     * The effective versioning: the partition's own, or the command's {@code told} if the partition has received no
+     * settings.
+     */
     public Versioning versioning(Versioning told) {
         return revision == 0 ? told : versioning;
     }

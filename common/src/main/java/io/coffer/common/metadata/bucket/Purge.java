@@ -5,7 +5,7 @@ package io.coffer.common.metadata.bucket;
  *
  * @param begunMillis since 1970
  * @param versions that were deleted, delete markers included
- * @param bytes of them
+ * @param bytes the size of those versions
  * @param kept locked versions that were met
  * @param ended whether only locked versions are left, and the bucket with them
  */

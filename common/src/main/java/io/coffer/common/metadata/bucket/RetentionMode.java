@@ -2,7 +2,10 @@ package io.coffer.common.metadata.bucket;
 
 import io.coffer.proto.metadata.ValueMessages;
 
-/** Who may end a retention before its time: who is allowed to bypass it, or nobody. */
+/**
+ * Decides whether a retention can end early: in governance mode with the permission to bypass it, in compliance mode
+ * never.
+ */
 public enum RetentionMode {
     GOVERNANCE,
     COMPLIANCE;

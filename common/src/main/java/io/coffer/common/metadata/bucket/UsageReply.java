@@ -5,6 +5,6 @@ import io.coffer.common.metadata.Reply;
 /**
  * The counters of a partition.
  *
- * @param bytes of all versions, and of parts of uploads in progress
+ * @param bytes the size of all versions and of the parts of uploads in progress
  */
 public record UsageReply(long objects, long versions, long deleteMarkers, long uploads, long bytes) implements Reply {}

@@ -63,7 +63,8 @@ public sealed interface ClusterCommand<R extends Reply> extends SystemGroupComma
     /**
      * Stores a named value of the cluster, such as its certificate authority.
      *
-     * @param expectedRevision of the value it replaces, 0 if there must be none; STALE_EPOCH otherwise
+     * @param expectedRevision the revision of the value to replace, or 0 if there must be none; any other is refused
+     *     with STALE_EPOCH
      */
     record SetDocument(String name, long expectedRevision, ByteBuffer value) implements ClusterCommand<DocumentReply> {}
 }

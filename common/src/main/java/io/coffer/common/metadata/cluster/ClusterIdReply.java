@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The id and the version of the cluster.
  *
- * @param version of the cluster
+ * @param version the cluster version
  * @param nodes which versions the programs of the nodes know that the leader has heard lately; none from one that knows of no versions
  */
 public record ClusterIdReply(@Nullable ClusterId cluster, int version, Map<NodeId, KnownVersions> nodes)

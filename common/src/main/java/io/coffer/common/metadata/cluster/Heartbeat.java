@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a process tells the leader of the system group every second.
+ * The report that a process sends to the leader of the system group every second.
  *
  * @param disks a dataserver's, as it sees them; empty for the others
  * @param millis its own time of day
- * @param versions of the cluster that its program knows
+ * @param versions the cluster versions that the node's program knows
  * @param self a dataserver as it registers itself, by which a restore finds it; empty for the others
  */
 public record Heartbeat(NodeId node, List<DiskStatus> disks, long millis, KnownVersions versions, Optional<Node> self) {
@@ -24,7 +24,7 @@ public record Heartbeat(NodeId node, List<DiskStatus> disks, long millis, KnownV
         this(node, disks, millis, versions, Optional.empty());
     }
 
-    /** Of this program. */
+    /** A heartbeat with the cluster versions of this program. */
     public Heartbeat(NodeId node, List<DiskStatus> disks, long millis) {
         this(node, disks, millis, KnownVersions.OWN);
     }

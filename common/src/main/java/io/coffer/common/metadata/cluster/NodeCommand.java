@@ -21,7 +21,7 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
      */
     record RegisterNode(Node node) implements NodeCommand<Reply.Done> {}
 
-    /** What the leader's heartbeats say of a node. LOST ends its maintenance. NO_SUCH_NODE. */
+    /** Sets a node's state, which the leader derives from its heartbeats. LOST ends its maintenance. NO_SUCH_NODE. */
     record SetNodeState(NodeId node, Node.State state) implements NodeCommand<Reply.Done> {}
 
     /** NO_SUCH_NODE. */
@@ -67,11 +67,11 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
      * Adds a disk, or updates its path when its node starts. Every volume member on it is behind from then on: since shortly before
      * the last report, or from the start if {@code sequence} is lower than one that was reported, which makes it an old image.
      *
-     * @param sequence of its last durable commit
+     * @param sequence the number of the disk's last durable commit
      */
     record RegisterDisk(Disk disk, long sequence) implements NodeCommand<Reply.Done> {}
 
-    /** @param sequence of its last durable commit */
+    /** @param sequence the number of the disk's last durable commit */
     record ReportDisk(DiskId disk, Disk.State state, long totalBytes, long freeBytes, long sequence)
             implements NodeCommand<Reply.Done> {}
 
@@ -92,7 +92,7 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
          * A disk at one of the node's paths.
          *
          * @param formerNode as the disk's identity file names it
-         * @param sequence of its last durable commit
+         * @param sequence the number of the disk's last durable commit
          */
         public record Found(DiskId disk, NodeId formerNode, String path, long sequence) {}
 

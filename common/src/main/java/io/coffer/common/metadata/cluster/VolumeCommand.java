@@ -51,9 +51,9 @@ public sealed interface VolumeCommand<R extends Reply> extends SystemGroupComman
      * Says that a member has compared itself with the others: it is current from now on. STALE_EPOCH when the volume has changed,
      * a write was missed or a source was set back meanwhile, which asks for another comparison.
      *
-     * @param marks what {@link ClusterQuery.GetMemberMarks} answered before the comparison began
-     * @param sequence of the disk's last durable commit, after what was copied: an image from before that lacks it, however old the
-     *     extents are
+     * @param marks the result of {@link ClusterQuery.GetMemberMarks} before the comparison began
+     * @param sequence the number of the disk's last durable commit after the copying. An earlier image lacks the
+     *     copies, however old their extents are
      * @param sources the slots on which the comparison rests, with their setbacks before it began
      */
     record MemberCaughtUp(VolumeId volume, int index, long epoch, long marks, long sequence, List<SlotSetbacks> sources)

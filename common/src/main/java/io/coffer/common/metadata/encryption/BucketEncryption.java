@@ -4,11 +4,11 @@ import io.coffer.proto.metadata.ValueMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a bucket's owner has set about encryption.
+ * A bucket's encryption configuration.
  *
- * @param method of objects whose writer names none, never a customer's key; null when nothing is said
+ * @param method the method for objects whose writer names none, never a customer's key; null if unset
  * @param key a managed key as it was named; empty for the default one
- * @param bucketKey what objects are told of bucket keys
+ * @param bucketKey the bucket-key flag that new objects inherit
  */
 public record BucketEncryption(Encryption.@Nullable Method method, String key, boolean bucketKey, Blocked blocked) {
     /** Which writers are refused. */

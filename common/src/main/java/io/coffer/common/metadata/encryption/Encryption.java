@@ -6,12 +6,12 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a version's bytes are encrypted, as its readers are told. What opens the bytes is in the seals of their runs. Bytes may be shared only
- * between versions, and parts of uploads, of equal encryption.
+ * How a version's bytes are encrypted, as its readers are told. The data keys are in the seals of its runs. Bytes may
+ * be shared only between versions, and parts of uploads, of equal encryption.
  *
  * @param key the ARN of a managed key; else empty
  * @param context the encryption context of a managed key: JSON with its names in ascending order, or empty
- * @param bucketKey what the writer, or the bucket, says of bucket keys
+ * @param bucketKey the bucket-key flag, from the writer or the bucket
  * @param keyCheck tells whether a customer's key is the one; else empty
  */
 public record Encryption(Method method, String key, String context, boolean bucketKey, ByteBuffer keyCheck) {

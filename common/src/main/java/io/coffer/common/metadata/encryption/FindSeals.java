@@ -7,7 +7,7 @@ import java.util.UUID;
 /**
  * A page of a table's rows that have seals which a version of the key before {@code below} has wrapped.
  *
- * @param prefix of rows; empty for the whole table
+ * @param prefix the prefix of the row keys; empty for the whole table
  * @param after {@code last} of the page before; empty to begin
  * @param limit rows to look at, at most {@link #MAX_PAGE}
  */

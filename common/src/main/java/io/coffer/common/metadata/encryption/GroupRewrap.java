@@ -9,13 +9,13 @@ import java.nio.ByteBuffer;
  * A pass over the rows of one group, of a {@link KeyRewrap}.
  *
  * @param pass from 1; 0 before the first
- * @param moved what {@link SealsReply} said when the pass began
+ * @param moved the count in {@link SealsReply} when the pass began
  * @param table where it is
  * @param after row to go on after; empty for the table's first
  * @param scanned rows, in this pass
  * @param rows about how many there are
  * @param found seals of earlier versions, in this pass
- * @param left of them those that were not replaced
+ * @param left the found seals that were not replaced
  * @param fruitless passes before, one after the other, that found some and replaced none
  * @param clean whether a whole pass has found none: there is none, and none comes
  */
@@ -31,7 +31,10 @@ public record GroupRewrap(
         long left,
         int fruitless,
         boolean clean) {
-    /** What holds most, and in most clusters all, of what is read without its encryption context comes first. */
+    /**
+     * The first table of a pass. It holds most of the rows that are read without their encryption context, and in most
+     * clusters all.
+     */
     private static final SealTable FIRST = SealTable.PARTS;
 
     private static final ByteBuffer BEGINNING = ByteBuffer.allocate(0);

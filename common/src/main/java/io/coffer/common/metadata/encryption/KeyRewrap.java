@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param reason why it stopped, or doesn't get on now; else empty
  * @param changedMillis when something was last noted
  * @param renewed seals, in all
- * @param groups of metadata, ascending
+ * @param groups the progress in each metadata group, in ascending order
  * @param driver the process that does it; null as long as none has begun
- * @param beats of the driver, which is alive as long as they rise
+ * @param beats the driver's heartbeat counter; the driver is alive as long as it rises
  */
 public record KeyRewrap(
         UUID key,

@@ -28,7 +28,7 @@ public final class KeyStoreCodec {
                 .toList();
     }
 
-    /** Who may use which key, as the document that it is kept as. */
+    /** Encodes the permitted users of each key as the stored document. */
     public static ByteBuffer encodeUsers(Map<UUID, KeyUsers> users) {
         KeyMessages.KeyUsers.Builder m = KeyMessages.KeyUsers.newBuilder();
         new TreeMap<>(users)

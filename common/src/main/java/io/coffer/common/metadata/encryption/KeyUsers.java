@@ -4,12 +4,12 @@ import io.coffer.common.id.AccountId;
 import java.util.Set;
 
 /**
- * Who may use a key of the key store.
+ * The accounts that may use a key of the key store.
  *
  * @param accounts beside the key's own, where accounts are named; else none
  */
 public record KeyUsers(Scope scope, Set<AccountId> accounts) {
-    /** What was never said of keys that older versions made. */
+    /** The default for keys that older releases made without recording their users. */
     public static final KeyUsers ANYBODY = new KeyUsers(Scope.ANYBODY, Set.of());
 
     public static final KeyUsers EVERY_ACCOUNT = new KeyUsers(Scope.EVERY_ACCOUNT, Set.of());

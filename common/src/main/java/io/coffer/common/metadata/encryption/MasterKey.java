@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param alias with {@code alias/} before it; empty for none
  * @param versions by ascending number, at least one; the last one wraps
  * @param neededFrom no data is wrapped with earlier versions; 1 where nobody has looked
- * @param users who may use it
+ * @param users the accounts that may use the key
  */
 public record MasterKey(
         UUID id,
@@ -57,7 +57,7 @@ public record MasterKey(
         return arnPrefix() + "key/" + id;
     }
 
-    /** What its ARN, and that of its alias, begins with. */
+    /** The prefix of the key's ARN and of its alias's ARN. */
     public String arnPrefix() {
         return "arn:aws:kms:" + region + ":" + account.value() + ":";
     }

@@ -6,13 +6,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What it takes to open encrypted bytes, beside the key that it names. Only gateways look inside, but for which key has wrapped it. It goes
- * with its bytes wherever they are shared. Layout: {@code docs/internals/formats/encrypted-data.md}.
+ * The data needed to decrypt bytes, apart from the wrapping key that it names. Only gateways look inside, except to
+ * find out which key has wrapped it. It accompanies its bytes wherever they are shared. Layout:
+ * {@code docs/internals/formats/encrypted-data.md}.
  *
  * @param bytes none for bytes that aren't encrypted
  */
 public record Seal(ByteBuffer bytes) {
-    /** Of bytes that aren't encrypted. */
+    /** The seal of unencrypted bytes. */
     public static final Seal NONE = new Seal(ByteBuffer.allocate(0));
 
     private static final byte VERSION = 1;

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * A page of rows that have outdated seals.
  *
- * @param contents of the rows looked at, those whose encryption has a context
+ * @param contents the contents of those scanned rows whose encryption has a context
  * @param scanned rows looked at
  * @param last where to go on after; empty when that was all
  * @param moved as in {@link SealsReply}

@@ -3,7 +3,7 @@ package io.coffer.common.metadata.encryption;
 import io.coffer.common.metadata.Reply;
 
 /**
- * What a renewal of seals did.
+ * The result of renewing seals.
  *
  * @param moved runs with an earlier seal that commands have put into another row since the first renewal: whoever goes over all rows,
  *     finds none, and sees this unchanged at the end, knows that there is none

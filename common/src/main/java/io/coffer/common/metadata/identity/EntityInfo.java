@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What every entity has.
+ * The attributes common to all entities.
  *
  * @param id the prefix of its kind and 32 hex digits in capitals; it never changes and is never given again
  * @param name unique among its kind in the account, without regard to case

@@ -25,7 +25,7 @@ public enum EntityKind {
         return idPrefix;
     }
 
-    /** What ARNs and messages call it. */
+    /** The word for this kind in ARNs and messages. */
     public String word() {
         return word;
     }

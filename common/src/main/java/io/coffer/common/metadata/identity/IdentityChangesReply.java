@@ -4,7 +4,9 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.proto.metadata.ReplyMessages;
 import java.util.List;
 
-/** What was changed up to a revision, as {@link Subjects} names it. If the list is not {@code complete}, anything may have changed. */
+/**
+ * The {@link Subjects} that changed up to a revision. If the list is not {@code complete}, anything may have changed.
+ */
 public record IdentityChangesReply(long revision, boolean complete, List<String> subjects) implements Reply {
     public IdentityChangesReply {
         subjects = List.copyOf(subjects);

@@ -15,7 +15,7 @@ public sealed interface IdentityQuery<R extends Reply> extends SystemGroupQuery<
     /** The most items of a page. */
     int MAX_PAGE = 1000;
 
-    /** What users with an operator's role are listed and counted as linking to. */
+    /** The pseudo-entity under which users with an operator's role are listed and counted, as if they linked to it. */
     String OPERATORS = "operators";
 
     /** Those of these entities that exist, in the order of their ids here, as far as one reply holds them. */
@@ -70,7 +70,7 @@ public sealed interface IdentityQuery<R extends Reply> extends SystemGroupQuery<
         }
     }
 
-    /** What was changed after a revision. */
+    /** Lists the identity changes after a revision. */
     record GetIdentityChanges(long after) implements IdentityQuery<IdentityChangesReply> {
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {

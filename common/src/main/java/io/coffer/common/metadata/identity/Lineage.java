@@ -5,8 +5,8 @@ import io.coffer.common.id.AccountId;
 import io.coffer.proto.metadata.IdentityMessages;
 
 /**
- * What a session began with. The session ends when that is deleted or disabled, when the user's sessions are revoked, or when the secret no
- * longer signs.
+ * The entity or key from which a session originates. The session ends when that is deleted or disabled, when the user's
+ * sessions are revoked, or when the secret no longer signs.
  *
  * @param entity the id of a user or an identity provider of the account; empty for the account's root
  * @param epoch the user's {@link User#sessionEpoch}
@@ -14,7 +14,7 @@ import io.coffer.proto.metadata.IdentityMessages;
  * @param secretMark tells that key's secret from its others
  */
 public record Lineage(AccountId account, String entity, long epoch, String accessKey, long secretMark) {
-    /** Of a user who has logged in. */
+    /** The lineage of a user's login. */
     public static Lineage of(User user) {
         return new Lineage(user.account(), user.id(), user.sessionEpoch(), "", 0);
     }
@@ -24,7 +24,7 @@ public record Lineage(AccountId account, String entity, long epoch, String acces
         return new Lineage(account, "", Integer.toUnsignedLong(ofRoot.hash().hashCode()), "", 0);
     }
 
-    /** Of somebody for whom a provider has vouched. */
+    /** The lineage of a session for which an OpenID provider has vouched. */
     public static Lineage of(OpenIdProvider provider) {
         return new Lineage(provider.account(), provider.id(), 0, "", 0);
     }

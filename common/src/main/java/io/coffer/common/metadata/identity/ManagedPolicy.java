@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 public record ManagedPolicy(EntityInfo info, List<Version> versions, int defaultVersion, int lastVersion)
         implements Entity {
-    /** What the ids of built-in policies begin with. They are part of the gateway and are not stored. */
+    /** The prefix of the ids of built-in policies. They are part of the gateway and are not stored. */
     public static final String BUILT_IN = "builtin:";
 
     public record Version(int number, String document, long createdMillis) {}

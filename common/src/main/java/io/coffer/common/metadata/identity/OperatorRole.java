@@ -2,7 +2,10 @@ package io.coffer.common.metadata.identity;
 
 import io.coffer.proto.metadata.IdentityMessages;
 
-/** What a user may do in the admin interface beyond its own account. Only users of the root account can have the last three. */
+/**
+ * A user's rights in the admin interface beyond its own account. Only users of the root account can have the last
+ * three.
+ */
 public enum OperatorRole {
     NONE,
     /** Looks after the accounts of the tenant that its own account belongs to. */

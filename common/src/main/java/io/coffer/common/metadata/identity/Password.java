@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 /**
  * The hash of a user's password, and how it was tried.
  *
- * @param lastUsedMillis of the last login; 0 if there was none
+ * @param lastUsedMillis the time of the last login; 0 if there was none
  * @param tries since the last login
  */
 public record Password(

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * All that decides what a caller may do, from one state of the system group.
  *
- * @param revision of the log of identity changes in that state
+ * @param revision the revision of the identity change log in that state
  * @param key null if none was asked for
  * @param tenantEnabled true also for an account without a tenant
  */

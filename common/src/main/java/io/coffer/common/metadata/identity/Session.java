@@ -28,9 +28,9 @@ public record Session(
         Terms terms,
         Lineage lineage) {
     /**
-     * What whoever asks for a session says about it.
+     * The terms that the requester of a session sets.
      *
-     * @param name of a role's session
+     * @param name the name of a role session
      * @param policy a document that limits the session; empty for none
      * @param policyIds managed policies that limit it
      * @param context values of condition keys, such as {@code jwt:sub}

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A person or a program that has keys of its own.
  *
  * @param groups ids
- * @param origin who it is in a directory or at an identity provider; empty for a user that was made here
+ * @param origin the user's identity in a directory or at an identity provider; empty for a local user
  * @param sessionEpoch a session holds only while this is what it was when the session began
  */
 public record User(

@@ -5,9 +5,9 @@ import java.nio.ByteBuffer;
 /**
  * Identifies a request that a client may repeat. Both parts are hashes, so their length does not depend on the client's input.
  *
- * @param high of the name of bucket, account and token
- * @param low of the same
- * @param fingerprint of the request's parameters: a repeated request has the same
+ * @param high the upper half of the hash of bucket, account and token
+ * @param low the lower half of that hash
+ * @param fingerprint the hash of the request's parameters, which is equal for a repeated request
  */
 public record ClientToken(long high, long low, ByteBuffer fingerprint) {
     public ClientToken {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The version that a completed upload, an append or a compose has created.
  *
- * @param checksum of the whole; null when the upload has none
+ * @param checksum the checksum of the whole object; null if the upload has none
  */
 public record CompleteReply(
         VersionId version,

@@ -13,7 +13,8 @@ public sealed interface DataRun {
     /**
      * Bytes kept in metadata. Encrypted ones are there whole, with their tags, because nothing less can be opened.
      *
-     * @param bytes of which the run is {@code size} from {@code offset}; all of them, unless they are encrypted
+     * @param bytes the stored bytes. The run is {@code size} of them from {@code offset}, which is all of them unless
+     *     they are encrypted
      */
     record InlineRun(ByteBuffer bytes, int offset, int size, Seal seal) implements DataRun {
         public InlineRun {

@@ -20,10 +20,11 @@ import org.jspecify.annotations.Nullable;
 /** Commands that change objects and their versions. */
 public sealed interface ObjectCommand<R extends Reply> extends BucketGroupCommand<R> {
     /**
-     * Commits a version, the current one of its key from now on. Unversioned and suspended buckets replace the null version.
+     * Commits a version as the current one of its key. Unversioned and suspended buckets replace the null version.
      *
      * @param etag without quotes
-     * @param versioning of the bucket as the gateway read it; a partition that knows goes by its own settings
+     * @param versioning the bucket's versioning as the gateway read it; a partition that has its own settings uses
+     *     those
      */
     record PutObject(
             PartitionRef partition,
@@ -71,16 +72,17 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
     }
 
     /**
-     * Puts bytes behind the current version's: a new version consists of both, the bytes that were there shared and not copied. Makes an
-     * object where there is none. NO_SUCH_KEY, PRECONDITION_FAILED, WRONG_OFFSET (detail: the size), INVALID_APPEND, TOO_MANY_PARTS,
-     * ENTITY_TOO_LARGE.
+     * Appends bytes to the current version. The new version shares the existing bytes without copying them. Creates the
+     * object if there is none. NO_SUCH_KEY, PRECONDITION_FAILED, WRONG_OFFSET (detail: the size), INVALID_APPEND,
+     * TOO_MANY_PARTS, ENTITY_TOO_LARGE.
      *
-     * @param etag of the new bytes, without quotes
-     * @param size of the new bytes, at least 1
-     * @param checksums of the new bytes, the one for a new object first
+     * @param etag the ETag of the appended bytes, without quotes
+     * @param size the number of appended bytes, at least 1
+     * @param checksums the checksums of the appended bytes, beginning with the one that a new object gets
      * @param strict whether the first checksum must be of the object's algorithm, if that has one
-     * @param attributes of a new object; one that is there keeps its own, gets the lock, and refuses user metadata
-     * @param offset what the current version's size must be; -1 for whatever it is
+     * @param attributes the attributes of a new object. An existing one keeps its own, takes the lock, and refuses user
+     *     metadata
+     * @param offset the required size of the current version; -1 for any
      */
     record AppendObject(
             PartitionRef partition,
@@ -138,8 +140,9 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
     }
 
     /**
-     * Makes a version of the bytes of others of the partition, one behind the other; nothing is copied. NO_SUCH_KEY and NO_SUCH_VERSION
-     * (detail: the key), SOURCE_CONDITION_FAILED (detail: the key), PRECONDITION_FAILED, TOO_MANY_PARTS, ENTITY_TOO_LARGE.
+     * Concatenates versions of the partition into a new one, without copying bytes. NO_SUCH_KEY and NO_SUCH_VERSION
+     * (detail: the key), SOURCE_CONDITION_FAILED (detail: the key), PRECONDITION_FAILED, TOO_MANY_PARTS,
+     * ENTITY_TOO_LARGE.
      *
      * @param sources at least 1, at most 1,000; the object that is replaced may be one
      */
@@ -181,12 +184,13 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
     }
 
     /**
-     * Makes the current object of a key that of another key of the partition, and deletes it where it was, as {@link DeleteObject} does.
-     * NO_SUCH_KEY, SOURCE_CHANGED, SOURCE_CONDITION_FAILED, PRECONDITION_FAILED, TOKEN_REUSED.
+     * Moves the current object of a key to another key of the partition, and deletes the source as {@link DeleteObject}
+     * does. NO_SUCH_KEY, SOURCE_CHANGED, SOURCE_CONDITION_FAILED, PRECONDITION_FAILED, TOKEN_REUSED.
      *
-     * @param sourceVersion that must be the current one; null for any
-     * @param owner of the delete marker that is left, if one is
-     * @param token null when the client gave none; who repeats a request that was done with the same is answered the same for an hour
+     * @param sourceVersion the version that must be current at the source; null for any
+     * @param owner the owner of the delete marker, if one is left behind
+     * @param token null if the client gave none; for an hour, a repeated request with the same token gets the same
+     *     reply
      */
     record RenameObject(
             PartitionRef partition,
@@ -241,8 +245,8 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
     }
 
     /**
-     * Deletes one key or version. Without a version: removes the object of an unversioned bucket, or puts a delete marker.
-     * Deleting what isn't there succeeds, unless a condition asks for it.
+     * Deletes one key or version. Without a version: removes the object of an unversioned bucket, or puts a delete
+     * marker. Deleting a missing key or version succeeds, unless a condition requires it to exist.
      */
     record DeleteObject(PartitionRef partition, DeleteTarget target, Versioning versioning, AccountId owner)
             implements ObjectCommand<DeleteReply> {
@@ -286,8 +290,9 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
     }
 
     /**
-     * Changes what is kept beside a version's bytes. NO_SUCH_KEY, NO_SUCH_VERSION, also for a delete marker; INVALID_BUCKET_STATE for a lock
-     * in a bucket that has none, OBJECT_LOCKED when the lock there is forbids it, INVALID_ARGUMENT for a retention that is over.
+     * Changes a version's tags, ACL, retention or legal hold. NO_SUCH_KEY, NO_SUCH_VERSION, also for a delete marker;
+     * INVALID_BUCKET_STATE for a lock in a bucket that has none, OBJECT_LOCKED if the existing lock forbids it,
+     * INVALID_ARGUMENT for a retention that is over.
      */
     record ChangeVersion(
             PartitionRef partition, String key, VersionSelector version, VersionChange change, boolean ifCurrent)
@@ -354,8 +359,8 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
     /**
      * Closes a partition, whatever is in it, and deletes versions and delete markers that nothing locks. Repeating it goes on.
      *
-     * @param after {@code last} of the reply before; empty to begin
-     * @param maxVersions to look at
+     * @param after {@code last} of the previous reply; empty to begin
+     * @param maxVersions the most versions to examine
      * @param purge its start time, or 0; the command is refused with {@code PRECONDITION_FAILED} once that purge has reopened the partition
      */
     record PurgePartition(BucketId bucket, PartitionId partition, ByteBuffer after, int maxVersions, long purge)

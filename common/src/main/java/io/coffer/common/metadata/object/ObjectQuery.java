@@ -88,8 +88,8 @@ public sealed interface ObjectQuery<R extends Reply> extends BucketGroupQuery<R>
      * @param after exclusive start: a key, or a common prefix, all of whose keys are skipped; empty for the beginning
      * @param limit at most {@link #MAX_PAGE}; objects and prefixes together
      * @param attributes whether all of them are wanted, not the storage class alone
-     * @param resume what the answer before said, if it wasn't through; {@link #BEGIN} to begin; null if only whole pages are wanted,
-     *     however many deleted rows they take
+     * @param resume the position from the previous, unfinished reply; {@link #BEGIN} to begin; null if only whole pages
+     *     are wanted, however many deleted rows they take
      */
     record ListObjects(
             PartitionRef partition,

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * A version together with runs of its bytes.
  *
- * @param offset of the first run's first byte inside the object
+ * @param offset the position of the first run's first byte in the object
  * @param length bytes the window resolves to after cutting at the object's end; the runs may cover less of it (see
  *     {@link ObjectQuery#MAX_WINDOW}), in which case ReadRuns goes on
  * @param runs in order; empty for an empty window and for a delete marker

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param modifiedMillis since 1970
  * @param parts number of parts it was assembled from; 0 when it was not
  * @param checksum null when the client gave none and none was made
- * @param pieces of which it was put together by appends or composition; 0 for any other, and in listings
+ * @param pieces the number of pieces from appends or composition; 0 for any other version, and in listings
  */
 public record ObjectVersion(
         String key,

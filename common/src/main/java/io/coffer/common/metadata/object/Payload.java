@@ -16,7 +16,7 @@ public sealed interface Payload {
     /**
      * The bytes themselves; small.
      *
-     * @param seal of encrypted ones, which are followed by their tags
+     * @param seal the seal of encrypted bytes, which are followed by their tags
      */
     record Inline(ByteBuffer bytes, Seal seal) implements Payload {
         public Inline {
@@ -39,8 +39,8 @@ public sealed interface Payload {
      * The bytes, or a range of the bytes, of a version that exists: its extents are referenced once more and nothing is
      * copied (inlined bytes are, inside the group). Refused with {@link Refusal#SOURCE_CHANGED} if that version is gone.
      *
-     * @param offset of the range
-     * @param length of the range; the whole version when {@code offset} is 0 and this is its size
+     * @param offset the start of the range
+     * @param length the length of the range, which is the whole version if {@code offset} is 0 and this is its size
      */
     record Shared(PartitionRef partition, String key, io.coffer.common.id.VersionId version, long offset, long length)
             implements Payload {}

@@ -7,6 +7,6 @@ import io.coffer.common.metadata.Reply;
  *
  * @param nowMillis the queue's clock at the group's last command; whatever is queued later is due at this time or after it
  * @param untilMillis the exclusive end of the stretch that was measured
- * @param bytes of the extents that are due in the stretch
+ * @param bytes the size of the extents that are due in the stretch
  */
 public record QueueReply(long nowMillis, long untilMillis, long bytes) implements Reply {}

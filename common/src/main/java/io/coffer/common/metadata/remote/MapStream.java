@@ -67,7 +67,7 @@ final class MapStream implements ClientResponseObserver<WatchMapRequest, MapUpda
 
     /** Whether the connection is of no use to others either, rather than that the server ended the stream. */
     boolean isConnectionBroken() {
-        // Who says that this node may not watch is there, and says so to calls, too.
+        // A server that denies the watch is reachable, and will deny other calls explicitly too.
         return end == null
                 || !end.isOk()
                         && end.getCode() != Status.Code.ABORTED

@@ -14,7 +14,7 @@ import java.util.function.Function;
  * sent, so a busy stream costs less for each item and a single caller does not wait. Items are buffered until the other side accepts
  * them, and senders must bound their number. Thread-safe.
  *
- * @param <E> what threads send
+ * @param <E> the type of the items
  * @param <M> the messages of the stream
  */
 public final class MessageBatcher<E extends MessageBatcher.Item, M> {

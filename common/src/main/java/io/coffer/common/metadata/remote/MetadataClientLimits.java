@@ -4,35 +4,38 @@ import java.time.Duration;
 
 /** The limits of the metadata client. */
 final class MetadataClientLimits {
-    /** A connection that owes an answer and was silent for this long is asked whether it is alive. */
+    /** A connection that owes an answer and has been silent for this long is pinged. */
     static final Duration SILENCE = Duration.ofMillis(500);
 
-    /** If it isn't within this, its calls go elsewhere: together well below the time that an election takes twice. */
+    /**
+     * If the ping is not answered in this time, the connection's calls go elsewhere. Together with the silence, it is
+     * well below the time of two elections.
+     */
     static final Duration PING_TIMEOUT = Duration.ofSeconds(1);
 
     /** The same for a new connection to a silent server, on which no call waits. A busy server would otherwise never finish a handshake. */
     static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(4);
 
-    /** How often silence is looked for. */
+    /** How often connections are checked for silence. */
     static final Duration TICK = Duration.ofMillis(250);
 
-    /** Before a server that failed is tried again. */
+    /** The first pause before a failed server is tried again. */
     static final Duration FIRST_BACKOFF = Duration.ofMillis(50);
 
     static final Duration LONGEST_BACKOFF = Duration.ofMillis(500);
 
-    /** Before a call that found no leader anywhere asks everybody again. */
+    /** The first pause before a call that found no leader asks all servers again. */
     static final Duration FIRST_PAUSE = Duration.ofMillis(20);
 
     static final Duration LONGEST_PAUSE = Duration.ofMillis(200);
 
-    /** A watch that hears nothing for this long asks another server; servers say every second that they are there. */
+    /** A watch that is silent for this long moves to another server; servers send a keep-alive every second. */
     static final Duration WATCH_SILENCE = Duration.ofSeconds(4);
 
     /** Messages of a watch that wait to be taken. */
     static final int WATCH_WINDOW = 8;
 
-    /** Between two heartbeats. */
+    /** The interval between two heartbeats. */
     static final Duration HEARTBEAT_PERIOD = Duration.ofSeconds(1);
 
     /** How long a process that starts waits for the cluster's time before it goes on with its own. */

@@ -30,7 +30,7 @@ public final class MetaserverProbe {
     /**
      * Whether it knows that the caller is no node of the cluster any more: it was removed, or the metadata were restored without it.
      *
-     * @param revision of a map that has the caller
+     * @param revision the revision of a map that contains the caller
      */
     public static boolean excludes(Connector connector, String address, NodeId caller, long revision) {
         return ask(connector, address, stub -> {

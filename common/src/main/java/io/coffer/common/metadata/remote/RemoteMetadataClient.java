@@ -77,7 +77,7 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
     }
 
     /**
-     * @param seeds {@code host:port} of some metaservers; the others are found by them
+     * @param seeds {@code host:port} of some metaservers; the others are discovered through them
      */
     public RemoteMetadataClient(Connector connector, List<String> seeds, Settings settings, Ticker ticker) {
         if (seeds.isEmpty()) {
@@ -103,7 +103,7 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
         return endpoints.leadingNode(group);
     }
 
-    /** A channel to a metaserver of the map, for what only metaservers ask of one another. */
+    /** A channel to a metaserver of the map, for the calls between metaservers. */
     public Optional<Channel> channel(NodeId metaserver) {
         return endpoints.of(metaserver).map(Endpoint::connect).map(Endpoint.Connection::channel);
     }
@@ -169,7 +169,7 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
         return Math.max(nowMillis, time.millis());
     }
 
-    /** Tells the leader of the system group that a node is there. */
+    /** Sends a node's heartbeat to the leader of the system group. */
     public CompletableFuture<TimeReply> heartbeat(Heartbeat heartbeat) {
         HeartbeatRequest message = RpcCodec.encode(heartbeat);
         return call(

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A run of a version or of an upload's part.
  *
  * @param position names the row and the offset; only metaservers look inside
- * @param modifiedMillis of the version or part
+ * @param modifiedMillis the modification time of the version or part
  * @param stored all stored bytes of the extent or inline row that the run lies in
  * @param successor an extent in use to which another run has already moved from the same bytes; null if there is none
  * @param packLiveBytes if the run lies in a pack, the bytes of it that are in use

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
  * Another place for the bytes of a run.
  *
  * @param position as in {@link FoundRun}
- * @param fingerprint of the bytes that the run must still lie in
+ * @param fingerprint identifies the stored bytes that the run must still refer to
  * @param successor a durable copy of all these bytes
  * @param takesLocked whether the sender has checked that the new place may hold a locked version. Without it, the run of such a version stays
  */

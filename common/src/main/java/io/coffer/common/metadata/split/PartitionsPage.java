@@ -13,7 +13,7 @@ import java.util.List;
 public record PartitionsPage(List<Load> partitions, long next) implements Reply {
     /**
      * @param rows its versions, delete markers and uploads
-     * @param bytes of their content
+     * @param bytes the size of the rows' content
      * @param requestsPerSecond the average between the last two of these queries that were some seconds apart
      */
     public record Load(

@@ -13,7 +13,7 @@ import io.coffer.common.metadata.Reply;
  * will ever refer to the coded extent, so its writer may delete it.
  *
  * @param coded made by {@link ExtentId#successor} of the stand-in
- * @param volume of the coded extent
+ * @param volume the volume of the coded extent
  */
 public record ReplaceStandIn(ExtentId standIn, ExtentId coded, VolumeId volume)
         implements BucketGroupCommand<Reply.Done> {}

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Another class for a version.
  *
  * @param from the id of the class that the version must still have; 0 for none
- * @param name of the new class; empty for STANDARD
+ * @param name the name of the new class; empty for STANDARD
  */
 public record ClassChange(String key, VersionId version, long from, ClassMark to, String name) {
 

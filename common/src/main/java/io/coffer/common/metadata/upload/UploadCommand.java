@@ -27,7 +27,7 @@ public sealed interface UploadCommand<R extends Reply> extends BucketGroupComman
      * Begins an upload.
      *
      * @param owner whose the object will be
-     * @param initiator who begins it
+     * @param initiator the account that begins the upload
      */
     record CreateUpload(
             PartitionRef partition,
@@ -128,7 +128,7 @@ public sealed interface UploadCommand<R extends Reply> extends BucketGroupComman
             Versioning versioning,
             boolean allParts)
             implements UploadCommand<CompleteReply> {
-        /** Of the parts that a client names. */
+        /** Completes the upload from the parts that a client names. */
         public CompleteUpload(
                 PartitionRef partition,
                 String key,
@@ -141,7 +141,10 @@ public sealed interface UploadCommand<R extends Reply> extends BucketGroupComman
             this(partition, key, upload, parts, expectedSize, expectedChecksum, condition, versioning, false);
         }
 
-        /** Of an access log. No part that was acknowledged is left out, whoever is adding parts at the same time. */
+        /**
+         * Completes the upload from all of its parts, as an access log does. No part that was acknowledged is left out,
+         * whoever is adding parts at the same time.
+         */
         public static CompleteUpload ofAllParts(
                 PartitionRef partition, String key, UploadId upload, Versioning versioning) {
             return new CompleteUpload(

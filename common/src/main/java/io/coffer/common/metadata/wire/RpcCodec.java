@@ -19,7 +19,10 @@ import io.coffer.proto.rpc.MetadataMessages.Unavailable;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What only the network carries: answers and heartbeats. Same rules as {@link MetadataCodec}. */
+/**
+ * Encodes the messages that are only sent and never stored: answers and heartbeats. Same rules as
+ * {@link MetadataCodec}.
+ */
 public final class RpcCodec {
     private RpcCodec() {}
 
@@ -103,7 +106,7 @@ public final class RpcCodec {
                 m.hasSelf() ? Optional.of(Node.fromMessage(m.getSelf())) : Optional.empty());
     }
 
-    /** What a heartbeat tells; 0 from a program that doesn't. */
+    /** The cluster versions in a heartbeat; a program that does not report them sends 0. */
     private static KnownVersions known(int oldest, int newest) {
         return newest == 0 ? KnownVersions.UNREPORTED : new KnownVersions(oldest, newest);
     }

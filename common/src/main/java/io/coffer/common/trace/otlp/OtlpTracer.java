@@ -35,13 +35,13 @@ public final class OtlpTracer implements Tracer, AutoCloseable {
     /** Sent at once. */
     private static final int BATCH_SPANS = 512;
 
-    /** Of what a client named; the rest is cut off. */
+    /** The longest attribute value, which may come from a client; the rest is cut off. */
     private static final int VALUE_CHARS = 256;
 
     private static final Duration DELAY = Duration.ofSeconds(1);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** Of traces, below the endpoint. */
+    /** The path for traces below the endpoint. */
     private static final String PATH = "/v1/traces";
 
     /** How the address ends at collectors with a path of their own, such as {@code /api/v0.2/traces}. */
@@ -53,10 +53,10 @@ public final class OtlpTracer implements Tracer, AutoCloseable {
     /**
      * Where spans go, and who sends them.
      *
-     * @param endpoint of the collector, such as {@code http://collector:4318}: OTLP's base, below which traces have their path. One that ends in
-     *     {@code /traces} is the whole address.
+     * @param endpoint the collector's OTLP base address, such as {@code http://collector:4318}, to which the path for
+     *     traces is appended. One that ends in {@code /traces} is the whole address.
      * @param sample the part of the traces that begin here, 0 to 1; a trace that a client began is as the client wants it
-     * @param service what kind of process this is
+     * @param service the kind of this process
      * @param instance which one
      */
     public record Settings(URI endpoint, double sample, String service, String instance, String version) {}

@@ -9,7 +9,7 @@ package io.coffer.common.io.fault;
  */
 public record Attempt(Operation operation, String path, long position, long length) {
 
-    /** What is called. */
+    /** The file system call. */
     public enum Operation {
         OPEN(false),
         READ(false),

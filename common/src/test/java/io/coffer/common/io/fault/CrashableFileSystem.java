@@ -43,7 +43,7 @@ public final class CrashableFileSystem implements FileSystem {
         this(DEFAULT_SECTOR_BYTES, DEFAULT_CAPACITY_BYTES);
     }
 
-    /** @param sectorBytes what the disk writes as a whole or not at all; 512 and 4096 are what there is */
+    /** @param sectorBytes the unit that the disk writes atomically; real disks have 512 or 4096 */
     public CrashableFileSystem(int sectorBytes, long capacityBytes) {
         this.machine = new SimulatedMachine(sectorBytes, capacityBytes);
     }

@@ -2,7 +2,7 @@ package io.coffer.common.io.fault;
 
 import java.util.random.RandomGenerator;
 
-/** What goes wrong with a call. */
+/** A fault that is injected into a call. */
 public sealed interface Fault {
 
     /** EIO. A sync that fails so takes what it should have saved for clean, as Linux does. */

@@ -14,7 +14,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Another file system on which chosen calls go wrong. Of several rules that match a call, the first counts. Thread-safe. */
+/**
+ * Another file system on which chosen calls go wrong. If several rules match a call, the first applies. Thread-safe.
+ */
 public final class FaultyFileSystem implements FileSystem {
     private final FileSystem sound;
     private final List<FaultRule> rules = new CopyOnWriteArrayList<>();

@@ -23,15 +23,15 @@ final class FileNode implements Node {
     /** No journalled change: the state comes from a write. */
     private static final int WRITTEN = 0;
 
-    /** What a sector that holds nothing is. */
+    /** The content of an empty sector. */
     private static final byte[] ZEROS = {};
 
     /**
      * A state of a sector since the last sync.
      *
      * @param journalled the number of the journalled change that made it, counted from 1; {@link #WRITTEN} for a write
-     * @param content of a write, all of it
-     * @param keptBytes of a journalled change: it made the rest of the sector zeros
+     * @param content the whole sector after a write
+     * @param keptBytes the bytes that a journalled change kept; it zeroed the rest of the sector
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record SectorState(int journalled, byte[] content, int keptBytes) {
@@ -248,7 +248,10 @@ final class FileNode implements Node {
         cutBehindSize();
     }
 
-    /** What a sector may hold on the disk when exactly the first {@code persisted} journalled changes got there. */
+    /**
+     * The possible contents of a sector on the disk when exactly the first {@code persisted} journalled changes have
+     * reached it.
+     */
     private static List<byte[]> possible(byte[] synced, List<SectorState> states, int persisted) {
         List<byte[]> possible = new ArrayList<>(List.of(synced));
         for (SectorState state : states) {

@@ -15,7 +15,7 @@ final class NameChange {
         this.entries = entries;
     }
 
-    /** @param node what the name stands for afterwards; null for nothing */
+    /** @param node the node that the name refers to afterwards; null for none */
     record Entry(
             DirectoryNode directory, String name, @Nullable Node node) {
         void apply() {

@@ -1,4 +1,4 @@
 package io.coffer.common.io.fault;
 
-/** What a name stands for. Compared by identity, as inodes are. */
+/** A file or directory that a name refers to. Compared by identity, as inodes are. */
 sealed interface Node permits FileNode, DirectoryNode {}

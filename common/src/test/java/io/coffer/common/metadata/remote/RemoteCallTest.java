@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a caller hears when the first server that it asks can't tell what became of a command. */
+/** Tests the result of a call when the first server does not know the outcome of the command. */
 final class RemoteCallTest {
     private static final GroupId GROUP = new GroupId(1);
 

@@ -104,7 +104,7 @@ final class MessagesFormatTest {
 
     private boolean isReserved(String key) {
         String type = key.substring(0, key.indexOf(' '));
-        // Of a message that is gone as a whole nothing can be used again by mistake.
+        // If the whole message is gone, none of its numbers can be reused by mistake.
         return reserved.contains(key) || current.keySet().stream().noneMatch(other -> other.startsWith(type + " "));
     }
 
