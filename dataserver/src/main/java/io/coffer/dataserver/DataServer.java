@@ -101,7 +101,7 @@ public final class DataServer implements AutoCloseable, Measured {
     }
 
     /**
-     * What the data server touches of the world.
+     * The data server's external dependencies.
      *
      * @param files the file system below a configured path
      * @param random thread-safe; disk ids and segment stamps come from it
@@ -425,7 +425,7 @@ public final class DataServer implements AutoCloseable, Measured {
      * Starts to get from other nodes what this one should have and lacks. Close it before this.
      *
      * @param maps the newest cluster map that is known
-     * @param queue of single chunks, to which this server's disks and its callers add
+     * @param queue the queue of single chunks to repair, to which this server's disks and its callers add
      */
     public RunningRepair startRepair(
             NodeId node,

@@ -9,7 +9,7 @@ import io.coffer.dataserver.format.DataserverLimits;
  * How a data server uses its disks and memory.
  *
  * @param indexMemoryBytes shared by the indexes of all disks
- * @param bufferBytes of chunks that are collected, written or read in part
+ * @param bufferBytes the buffer memory for chunks that are staged, written or partly read
  */
 public record DataServerOptions(
         DiskOptions disk, long indexMemoryBytes, long bufferBytes, MaintenanceRates maintenance) {

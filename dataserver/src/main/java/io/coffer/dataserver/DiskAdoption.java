@@ -87,7 +87,7 @@ public final class DiskAdoption {
         return Optional.of(group.map());
     }
 
-    /** The disks of other nodes of this cluster, by path. Of two copies of one disk, neither is taken. */
+    /** The disks of other nodes of this cluster, by path. If there are two copies of one disk, neither is adopted. */
     private Map<String, DiskIdentity> findForeign(ClusterMap map, List<String> empty) {
         Map<String, DiskIdentity> foreign = new LinkedHashMap<>();
         for (String path : paths) {

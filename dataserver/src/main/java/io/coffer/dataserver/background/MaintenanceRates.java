@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * How much a disk may be used for its own upkeep.
  *
- * @param compactBytesPerSecond of records moved
+ * @param compactBytesPerSecond the rate at which compaction moves records
  * @param scrubPeriod in which everything is read once
  * @param maxScrubBytesPerSecond a disk too large for the period takes longer
  */

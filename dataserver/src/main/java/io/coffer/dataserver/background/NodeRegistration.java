@@ -20,7 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a dataserver says when it starts: that it is there, which disks it has and how far they are, and which it doesn't have any more.
+ * Registers a starting dataserver: the node itself, its disks with their commit sequences, and the disks that it no
+ * longer has.
  */
 public final class NodeRegistration {
     private static final Logger LOG = LoggerFactory.getLogger(NodeRegistration.class);
@@ -77,7 +78,7 @@ public final class NodeRegistration {
         return group.map();
     }
 
-    /** Of a disk that is there only now. Can be repeated when it failed. */
+    /** Registers a disk that has appeared since the start. Can be repeated when it failed. */
     public void add(NodeId node, DiskStatus status)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         group.tell(new RegisterDisk(disk(node, status), status.sequence()));

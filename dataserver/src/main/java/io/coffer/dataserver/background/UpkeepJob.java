@@ -14,12 +14,12 @@ final class UpkeepJob {
     private final Step step;
     private long pausedNanos;
 
-    /** What a job does when it is its turn. */
+    /** One turn of a job. */
     interface Step {
         void run(long elapsedNanos) throws ChunkException;
     }
 
-    /** @param name what it does, for people */
+    /** @param name a human-readable description of the job */
     UpkeepJob(String name, Step step) {
         this.name = name;
         this.step = step;

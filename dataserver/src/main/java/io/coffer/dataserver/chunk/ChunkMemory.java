@@ -7,9 +7,9 @@ import io.coffer.dataserver.format.RecordLayout;
 /**
  * The buffers that the disks of one store share.
  *
- * @param staging of short records while they are collected
- * @param reading of blocks that are wanted in part, and of tables
- * @param writing of long records, one piece each
+ * @param staging buffers for short records while they are collected
+ * @param reading buffers for partly read blocks and for checksum tables
+ * @param writing buffers for long records, one piece each
  */
 public record ChunkMemory(BufferPool staging, BufferPool reading, BufferPool writing) {
     private static final int BUFFER_BYTES = Math.toIntExact(RecordLayout.recordBytes(RecordLayout.MAX_STAGED_BYTES));

@@ -37,7 +37,7 @@ final class ChunkReader {
     private final LocalDisk disk;
     private final BufferPool buffers;
 
-    /** @param buffers of one block and some */
+    /** @param buffers buffers that are a little larger than one block */
     ChunkReader(LocalDisk disk, BufferPool buffers) {
         this.disk = disk;
         this.buffers = buffers;
@@ -217,7 +217,7 @@ final class ChunkReader {
         return BlockChecksums.firstMismatch(target, checksums, (int) (position / BlockChecksums.BLOCK_SIZE)) < 0;
     }
 
-    /** @param firstBlock of the whole read */
+    /** @param firstBlock the first block of the whole read */
     private record Part(long position, int wanted, int firstBlock) {}
 
     /** A block of which only a part is wanted is read and verified as a whole. */

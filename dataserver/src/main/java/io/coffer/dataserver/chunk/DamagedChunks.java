@@ -97,8 +97,8 @@ final class DamagedChunks {
     }
 
     /**
-     * Reads the whole index and tells the listener of the damaged chunks. Of those in lost segments it tells only the single copies: the others
-     * are found by comparing their member, which is behind.
+     * Reads the whole index and tells the listener of the damaged chunks. In lost segments, it reports only chunks
+     * without redundancy: the others are found by comparing their member, which is behind.
      */
     void search(ChunkListing listing, Predicate<ChunkEntry> isLost) throws ChunkException {
         searching = true;

@@ -256,7 +256,7 @@ public final class DiskScrub {
         return seen >= Math.min(left, current.liveAtStart);
     }
 
-    /** Of a segment in which so much can't be read that the scan left it. */
+    /** Reads one whole chunk, in a segment that the scan gave up because too much of it is unreadable. */
     private void readThrough(ChunkKey key, RecordPlace place) throws ChunkException {
         ChunkEntry entry = reads.lookup(key);
         ByteBuffer buffer = dataBuffer();

@@ -325,11 +325,11 @@ final class IndexWriter implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        // What is behind a gap has to be found again: a writer that was never closed leaves one, and so does what
-        // couldn't be read.
+        // Records after a gap must be found again by a scan. A writer that was never closed leaves a gap, and so does
+        // an unreadable region.
         boolean gapless = disk.segments().stream().allMatch(Segment::isCovered);
         IndexUpdate update = new IndexUpdate(index, disk, uses, nextDead);
-        // Of a segment whose last change was a writer that gave up, the index doesn't know yet how far it is covered.
+        // If a segment's last change was an aborted write, the index does not yet know how far the segment is covered.
         for (Map.Entry<Long, SegmentUse> use : uses.all()) {
             if (!use.getValue().complete()) {
                 update.touch(use.getKey());

@@ -84,13 +84,13 @@ final class Recovery {
     }
 
     /**
-     * What the disk continues with.
+     * The recovered state with which the disk continues.
      *
      * @param doubtful volumes of which acknowledged chunks may be missing here; see {@link DiskDoubts}
      */
     record Outcome(long nextDead, Map<VolumeId, Long> epochs, Set<Long> doubtful) {}
 
-    /** What is behind the end of the index's knowledge of a segment. */
+    /** The end of a segment that the index does not cover. */
     private static final class Tail {
         private final Segment segment;
         private final long from;
@@ -161,7 +161,7 @@ final class Recovery {
         return volumes;
     }
 
-    /** What must be scanned of a segment, or null if nothing. */
+    /** The part of a segment that must be scanned; null if there is none. */
     private @Nullable Tail tail(Segment segment, @Nullable SegmentEntry entry) {
         boolean scannable = segment.phase() == Segment.Phase.OPEN || segment.phase() == Segment.Phase.FULL;
         if (entry == null || entry.generation() != segment.generation()) {
@@ -300,7 +300,7 @@ final class Recovery {
         applyNowAndThen();
     }
 
-    /** What is known of a record's data. */
+    /** The condition of a record's data. */
     private enum Content {
         WHOLE,
         /** It isn't what was written, or isn't there. */
@@ -369,8 +369,9 @@ final class Recovery {
     }
 
     /**
-     * Of two records of a chunk the higher version counts. Of the same version, the chunk was being moved: what the index doesn't know yet is the
-     * newer place, and the older one may be erased already. The newer one counts if it is whole, or the older one is lost anyway.
+     * Decides between two records of a chunk: the higher version wins. Equal versions mean that the chunk was being
+     * moved, so the record that the index lacks is the newer one, and the older one may be erased already. The newer
+     * one wins if it is whole, or if the older one is lost anyway.
      */
     private boolean isBetter(Segment segment, ScannedRecord record, ChunkEntry found, ChunkEntry current)
             throws IOException {

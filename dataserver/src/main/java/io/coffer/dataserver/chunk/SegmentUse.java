@@ -5,9 +5,9 @@ import io.coffer.dataserver.format.SegmentEntry;
 /**
  * The live data in one generation of a segment.
  *
- * @param liveBytes of records, as are all
- * @param erasedBytes of holes
- * @param lastDead of a marks segment: the number of the last dead record it may have caused
+ * @param liveBytes the size of the live records; all sizes here count whole records
+ * @param erasedBytes the size of the punched holes
+ * @param lastDead for a marks segment, the number of the last dead record that it may have caused
  * @param complete whether the index knows that the segment is full
  */
 record SegmentUse(

@@ -67,12 +67,12 @@ final class Committer implements AutoCloseable {
         thread.start();
     }
 
-    /** The number of syncs' worth of groups so far. */
+    /** The number of group commits so far. */
     long groups() {
         return groups.sum();
     }
 
-    /** Its outcome will be told. */
+    /** Queues a commit. Its listener is always called, even if the committer has ended. */
     void submit(Pending pending) {
         lock.lock();
         try {
@@ -131,7 +131,7 @@ final class Committer implements AutoCloseable {
     private void run() {
         try {
             commitAll();
-        } catch (Throwable e) { // a bug: nobody may wait for ever
+        } catch (Throwable e) { // a bug: no caller may wait forever
             LOG.error("the committer of a disk ended", e);
             failAll(health.writeFailed(new IOException("the committer ended: " + e, e)));
         }
@@ -155,7 +155,7 @@ final class Committer implements AutoCloseable {
     private static void failSafely(Pending pending, ChunkException why) {
         try {
             pending.outcome().failed(why);
-        } catch (RuntimeException e) { // the others want to know, too
+        } catch (RuntimeException e) { // the other listeners must still be called
             LOG.error("a failed commit couldn't be told", e);
         }
     }
@@ -169,7 +169,7 @@ final class Committer implements AutoCloseable {
         }
     }
 
-    /** All that wait; nothing only when it is time to end. */
+    /** Takes all waiting commits; empty only when the committer is closing. */
     private List<Pending> take() {
         while (true) {
             runWrites();
@@ -203,7 +203,7 @@ final class Committer implements AutoCloseable {
         }
         Results results = write(marks, dirty);
         // After a failure the disk takes no more writes. Its commits stay unfinished, so that recovery distrusts them.
-        Consumer<CommitTicket> finish = results.ofAppends == null ? sequence::finish : _ -> {};
+        Consumer<CommitTicket> finish = results.appendsFailure == null ? sequence::finish : _ -> {};
         for (Pending pending : group) {
             if (pending instanceof Pending.Append append) {
                 finish.accept(append.ticket());
@@ -212,7 +212,7 @@ final class Committer implements AutoCloseable {
         }
         results.written.finish(finish);
         for (Pending pending : group) {
-            ChunkException failure = pending instanceof Pending.Marking ? results.ofMarks : results.ofAppends;
+            ChunkException failure = pending instanceof Pending.Marking ? results.marksFailure : results.appendsFailure;
             if (failure == null) {
                 pending.outcome().durable();
             } else {
@@ -220,7 +220,7 @@ final class Committer implements AutoCloseable {
             }
             answered++;
         }
-        if (results.ofMarks == null) {
+        if (results.marksFailure == null) {
             marksLog.announce(results.written);
         }
     }
@@ -228,12 +228,12 @@ final class Committer implements AutoCloseable {
     /** The failures of a group, if any. */
     private record Results(
             MarksLog.Written written,
-            @Nullable ChunkException ofMarks,
-            @Nullable ChunkException ofAppends) {}
+            @Nullable ChunkException marksFailure,
+            @Nullable ChunkException appendsFailure) {}
 
     private Results write(List<Mark> marks, Set<Segment> dirty) {
         MarksLog.Written written = MarksLog.Written.NOTHING;
-        ChunkException ofMarks = null;
+        ChunkException marksFailure = null;
         try {
             health.requireAppendable();
             if (!marks.isEmpty()) {
@@ -241,16 +241,16 @@ final class Committer implements AutoCloseable {
                 written.addSegmentsTo(dirty);
             }
         } catch (ChunkException e) {
-            ofMarks = e;
+            marksFailure = e;
         }
-        if (ofMarks != null && !health.isAppendable()) {
-            return new Results(written, ofMarks, ofMarks);
+        if (marksFailure != null && !health.isAppendable()) {
+            return new Results(written, marksFailure, marksFailure);
         }
-        ChunkException ofSync = syncs.syncAll(dirty);
-        return new Results(written, ofMarks == null ? ofSync : ofMarks, ofSync);
+        ChunkException syncFailure = syncs.syncAll(dirty);
+        return new Results(written, marksFailure == null ? syncFailure : marksFailure, syncFailure);
     }
 
-    /** Commits what waits, then ends. */
+    /** Finishes the waiting commits, and then ends the thread. */
     @Override
     public void close() {
         lock.lock();

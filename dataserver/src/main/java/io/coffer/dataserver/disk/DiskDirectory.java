@@ -62,7 +62,7 @@ public final class DiskDirectory implements AutoCloseable {
     }
 
     /**
-     * Who asks.
+     * The node that opens the disk, and the disk that it expects.
      *
      * @param expected the disk that was there last; null if an empty directory may become a new one
      * @param map decides the node of each disk that it knows

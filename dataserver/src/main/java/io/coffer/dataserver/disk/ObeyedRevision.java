@@ -24,7 +24,7 @@ final class ObeyedRevision {
     private final String path;
     private final AtomicLong revision;
 
-    /** What the disk was told last, also if it couldn't keep it; guarded by this. */
+    /** The last revision that was written to the disk, even if the write failed; guarded by this. */
     private long stored;
 
     private ObeyedRevision(FileSystem files, String path, long revision) {

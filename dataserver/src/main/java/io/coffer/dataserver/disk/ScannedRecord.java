@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A record as a scan found it.
  *
- * @param checksums of the blocks, or null if the table is damaged
+ * @param checksums the block checksums, or null if their table is damaged
  */
 @SuppressWarnings("ArrayRecordComponent") // passed on once, never compared
 public record ScannedRecord(RecordHeader header, int @Nullable [] checksums) {

@@ -64,7 +64,8 @@ final class SegmentTable {
     }
 
     /**
-     * Finds the segments of the disk. Of full ones with live records only the length is checked; of all others the header is read too.
+     * Finds the segments of the disk. For full segments with live records only the length is checked; for all others
+     * the header is read too.
      *
      * @param known by id
      */

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 /**
  * The index entry of a chunk. See docs/internals/formats/chunk-index.md.
  *
- * @param checksums of the blocks, for chunks of few blocks; empty if they are in the record only
+ * @param checksums the block checksums of a chunk with few blocks; empty if they are only in the record
  */
 @SuppressWarnings("ArrayRecordComponent") // written once, compared nowhere, and boxing would double the cache
 public record ChunkEntry(

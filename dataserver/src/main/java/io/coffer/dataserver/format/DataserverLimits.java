@@ -14,7 +14,7 @@ public final class DataserverLimits {
     /** The smallest segment that can be configured: room for a few records. */
     public static final long MIN_SEGMENT_BYTES = 64L << 10;
 
-    /** The largest: offsets would allow more, recycling wouldn't. */
+    /** The largest segment. Offsets would allow more, but recycling would not. */
     public static final long MAX_SEGMENT_BYTES = 4L << 30;
 
     /** A marks segment: 256 groups of deletes. It is fully allocated, so that a full disk can delete. */
@@ -59,7 +59,7 @@ public final class DataserverLimits {
     /** The size of a write past the page cache: enough for a disk's full rate (decision 0006), and a page for a record's head. */
     public static final int LONG_WRITE_BYTES = (512 << 10) + RecordLayout.ALIGNMENT;
 
-    /** Threads of one disk that wait for such writes; the disk takes no more from more of them. */
+    /** The threads of one disk that perform such writes; more would not raise its throughput. */
     public static final int LONG_WRITE_THREADS = 4;
 
     /** Threads of one disk that sync segments beside its committer. They end when they are idle (decision 0024). */
@@ -71,10 +71,10 @@ public final class DataserverLimits {
     /** Changes put into the index with one batch. */
     public static final int MAX_INDEX_BATCH = 1024;
 
-    /** The index is flushed after so many appended bytes, which bounds what a start has to read again. */
+    /** The index is flushed after this many appended bytes, which bounds the rescan at a start. */
     public static final long INDEX_FLUSH_BYTES = 256L << 20;
 
-    /** And after so many changes. */
+    /** The index is also flushed after this many changes. */
     public static final int INDEX_FLUSH_CHANGES = 64 * 1024;
 
     /** Memory per disk for the entries and block checksums of recently read chunks: 16,000 short chunks, or 60 GB of long ones. */
@@ -84,8 +84,8 @@ public final class DataserverLimits {
     public static final int MAX_COMMIT_GROUP = 4096;
 
     /**
-     * A disk is given up when reads failed in so many different segments since the last read that went well. Errors in fewer places are
-     * bad sectors, which cost what lies on them and nothing else, however often they are met.
+     * A disk is given up when reads have failed in this many different segments since the last successful read. Errors
+     * in fewer places are bad sectors, which lose only the data on them, however often they are hit.
      */
     public static final int MAX_UNREADABLE_SEGMENTS_IN_A_ROW = 16;
 
@@ -104,13 +104,15 @@ public final class DataserverLimits {
     /** A segment's header is read so often at a start before the segment counts as unreadable. */
     public static final int HEADER_READ_ATTEMPTS = 3;
 
-    /** Chunks of whatever volume looked at for one page of a volume's: about a quarter of a second. */
+    /**
+     * The most chunks of any volume that are scanned for one page of a volume's listing: about a quarter of a second.
+     */
     public static final int MAX_LIST_LOOKS = 200_000;
 
     /** Shorter dead records aren't punched out, so that their segment is recycled with its blocks written (decision 0006). */
     public static final long DEFAULT_MIN_HOLE_BYTES = 1L << 20;
 
-    /** When space is tight they are, unless the hole would fragment the file for little. */
+    /** The shortest hole when space is tight. A shorter one would fragment the file for little gain. */
     public static final long DEFAULT_MIN_HOLE_BYTES_WHEN_TIGHT = 64L << 10;
 
     /** Space is tight when less than this part of a disk is free. */
@@ -119,16 +121,16 @@ public final class DataserverLimits {
     /** Dead records erased with one sync per segment. */
     public static final int ERASE_BATCH = 512;
 
-    /** Segments are read back in pieces of this. */
+    /** The size of the reads that scan a segment. */
     public static final int SCAN_BUFFER_BYTES = 1 << 20;
 
-    /** Free space that is kept: this part of the disk ... */
+    /** The fraction of a disk that is kept free as its reserve. */
     public static final double DEFAULT_RESERVE_PART = 0.02;
 
-    /** ... at least this many segments ... */
+    /** The least reserve, in segments. */
     public static final int RESERVE_SEGMENTS = 2;
 
-    /** ... and no more than this. */
+    /** The largest reserve. */
     public static final long MAX_RESERVE_BYTES = 64L << 30;
 
     private DataserverLimits() {}

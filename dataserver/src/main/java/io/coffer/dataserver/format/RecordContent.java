@@ -2,7 +2,7 @@ package io.coffer.dataserver.format;
 
 import io.coffer.common.cluster.ProtectionScheme;
 
-/** What a record holds. */
+/** The content of a record: a chunk or marks. */
 public sealed interface RecordContent {
     /**
      * A chunk's bytes.

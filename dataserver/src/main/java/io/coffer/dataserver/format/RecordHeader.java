@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * The start of a record. See docs/internals/formats/segment.md.
  *
- * @param sequence of the record's commit on its disk
+ * @param sequence the number of the record's commit on its disk
  * @param durableBefore every commit up to this sequence had finished when the header was made
  * @param length bytes of data
  */

@@ -8,8 +8,8 @@ import java.nio.ByteBuffer;
  * @param full whether no more records will be appended
  * @param covered every record that starts below is in the index
  * @param reserved the index names no record that ends above; it is stored rounded up, and is 0 if {@code covered} says as much
- * @param erasedBytes of holes
- * @param lastDead of a marks segment: the number of the last dead record that it caused
+ * @param erasedBytes the size of the punched holes
+ * @param lastDead for a marks segment, the number of the last dead record that it caused
  */
 public record SegmentEntry(
         long id,

@@ -25,7 +25,7 @@ public record SegmentHeader(
     private static final int VERSION = 1;
     private static final int CRC_OFFSET = 124;
 
-    /** What the records of a segment are. */
+    /** The kind of records in a segment. */
     public enum Kind {
         DATA(1),
         MARKS(2);

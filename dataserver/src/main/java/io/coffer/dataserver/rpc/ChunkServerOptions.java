@@ -7,10 +7,10 @@ import java.time.Duration;
 /**
  * Limits the chunk server's concurrent work.
  *
- * @param windowBytes of a write that may be under way to its disk
+ * @param windowBytes the bytes of one write that may be in flight to its disk
  * @param writeBytes windows of all writes together; more writes are refused
  * @param readBytes read from disks and not yet taken by the network, of all connections together
- * @param readBytesPerConnection of those
+ * @param readBytesPerConnection one connection's limit within {@code readBytes}
  * @param maxConnections that are open
  * @param maxStreamsPerConnection requests of one caller
  * @param maxStreams requests of all callers

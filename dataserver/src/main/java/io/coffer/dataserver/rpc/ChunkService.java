@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
  * @param dispatching the same store for tasks that concern several disks
  * @param severalDisks whether the node has more than one now
  * @param writing the windows of all writes
- * @param reading what was read and isn't sent yet
+ * @param reading the budget for bytes that have been read and not yet sent
  * @param streams how many are open
  * @param requests that were taken
  * @param turnedAway requests that were not, because there was too much to do

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a chunk store promises, on any file system, called directly or over the network. */
+/** The contract of a chunk store on any file system, called directly or over the network. */
 public abstract class ChunkStoreContract {
     private static final int BLOCK = 64 << 10;
 
@@ -494,7 +494,7 @@ public abstract class ChunkStoreContract {
         for (int round = 0; round < 10; round++) {
             assertThat(store.get(store.address(round * 100 + 7), 70_000)).isEqualTo(OpenStore.bytes(7, 70_000));
         }
-        // What is live fits into one segment, another is open; the rest is the free pools and the marks.
+        // The live chunks fit into one segment, and another is open; the rest are the free pools and the marks.
         assertThat(files.list("segments")).hasSizeLessThanOrEqualTo(12);
         reopen();
         for (int round = 0; round < 10; round++) {

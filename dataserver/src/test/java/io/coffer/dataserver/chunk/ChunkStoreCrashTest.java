@@ -38,7 +38,7 @@ final class ChunkStoreCrashTest {
     private static final int WHOLE = 100_000;
     private static final int LONG = OpenStore.LONG_WRITE_BYTES + 10_000;
 
-    /** What may be found of a chunk. */
+    /** The permitted state of a chunk after a crash. */
     private enum Expected {
         PRESENT,
         ABSENT,
@@ -106,7 +106,7 @@ final class ChunkStoreCrashTest {
                     assertThat(found).as("chunk %d is there", number).isEqualTo(chunk.getValue() == Expected.PRESENT);
                 }
                 present += found ? 1 : 0;
-                // What was found once must not change any more.
+                // Once observed, the state must not change.
                 chunk.setValue(found ? Expected.PRESENT : Expected.ABSENT);
             }
             List<ChunkDescriptor> listed = store.store.list(store.id(), null, Long.MAX_VALUE, 10_000);

@@ -35,7 +35,7 @@ final class ChunkStoreSeededTest {
         return Seeds.some(12);
     }
 
-    /** What a restart does to the disk first. */
+    /** Damage that is done to the disk before a restart. */
     private interface Restart {
         void apply(Random random) throws Exception;
     }

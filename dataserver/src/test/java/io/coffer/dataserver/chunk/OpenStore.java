@@ -49,7 +49,7 @@ public final class OpenStore implements AutoCloseable {
     public final ChunkDisk disk;
     public final LocalChunkStore store;
 
-    /** What put and get call: the store, or a client of it. */
+    /** The target of put and get: the store, or a client of it. */
     public ChunkStore called;
 
     public final List<ChunkAddress> damaged = Collections.synchronizedList(new ArrayList<>());

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the index promises, whatever is under it. */
+/** The contract of the index, independent of its storage engine. */
 final class ChunkIndexTest {
     private static final IndexCounters COUNTERS = new IndexCounters(false, 10, 20, 30, 9);
 

@@ -60,7 +60,7 @@ final class BehindMembersTest {
         return taken;
     }
 
-    /** What was taken on a disk that hangs never comes back. */
+    /** A member that was taken on a hung disk is never returned. */
     @Test
     void aDiskLeavesRoomForTheMembersOnOthers() {
         assertThat(takeAll(map(3, 1, 1, 1, 1, 1, 1))).hasSize(2);

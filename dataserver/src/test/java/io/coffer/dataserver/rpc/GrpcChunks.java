@@ -148,7 +148,7 @@ abstract class GrpcChunks<M> {
             if (stream instanceof HasByteBuffer buffers && buffers.byteBufferSupported()) {
                 return ((Detachable) stream).detach();
             }
-            try { // what came in many small pieces
+            try { // the data came in many small pieces
                 return new ByteArrayInputStream(stream.readAllBytes());
             } catch (IOException e) {
                 throw new AssertionError(e);

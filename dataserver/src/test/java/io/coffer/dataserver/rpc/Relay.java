@@ -23,14 +23,14 @@ final class Relay implements AutoCloseable {
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final AtomicInteger frames = new AtomicInteger();
 
-    /** What becomes of a frame. */
+    /** Decides whether a frame passes. */
     interface Rule {
         Rule PASS = (number, toServer, frame) -> true;
 
         /**
          * Called for each frame; may wait, and may change it.
          *
-         * @param number of all frames of all connections, from 0
+         * @param number the frame's number across all connections, from 0
          * @return false to reset the connection in its place
          */
         boolean passes(int number, boolean toServer, byte[] frame);

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What callers see when server, network or disk fail, and what is left of it. */
+/** Tests the errors that callers see when server, network or disk fail, and the state left behind. */
 @Tag(Suite.CLUSTER)
 final class RemoteFaultTest {
     private static final int DATA = 7;

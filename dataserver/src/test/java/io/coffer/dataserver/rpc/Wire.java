@@ -99,7 +99,7 @@ final class Wire implements AutoCloseable {
         return stores.of(OpenStore.NODE).orElseThrow();
     }
 
-    /** What the server holds goes back when its streams are over. */
+    /** Waits until the server has released its streams and their budgets. */
     void awaitNothingHeld() {
         await().untilAsserted(() -> {
             assertThat(server.metrics().value("coffer.chunks.streams")).isZero();

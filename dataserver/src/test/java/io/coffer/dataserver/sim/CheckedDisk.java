@@ -107,7 +107,7 @@ final class CheckedDisk {
         return content(chunk.number, chunk.length);
     }
 
-    /** What is in the chunk of a number. */
+    /** The content of the chunk with this number. */
     static ByteBuffer content(long number, int length) {
         int start = (int) (number * 7919 % (CONTENT.length - MAX_LENGTH));
         return ByteBuffer.wrap(CONTENT, start, length).slice();

@@ -65,7 +65,7 @@ final class CheckedVolumes {
     private long made;
 
     private record Extent(long number, VolumeId volume, ExtentId id, int length) {
-        /** What a member must have. No extent here is longer than one row of cells. */
+        /** The chunk that a member must have. No extent here is longer than one row of cells. */
         ByteBuffer chunk(ProtectionScheme scheme, int index) {
             ByteBuffer content = CheckedDisk.content(number, length);
             if (!(scheme instanceof ProtectionScheme.ErasureCoded coded)) {

@@ -224,7 +224,7 @@ public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
         }
     }
 
-    /** What a disk had is gone, or seems to be. */
+    /** Makes a disk lose its data, or appear to. */
     private void lose() throws InterruptedException, IOException, RefusedException {
         SimulatedNode node = victim;
         if (random.nextInt(3) == 0) {
@@ -389,7 +389,7 @@ public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
         return volumes.firstFlaw(excused);
     }
 
-    /** What the cluster hears of its nodes, and makes of it. */
+    /** Reports the state of the nodes and their disks to the cluster, which reacts to it. */
     private void report() throws RefusedException {
         while (!over) {
             simulation.sleep(BETWEEN_LOOKS);
@@ -418,7 +418,7 @@ public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
         }
     }
 
-    /** What a client does. */
+    /** The workload of one client. */
     private void work() throws InterruptedException {
         ClusterMap map = placement.map();
         int steps = 10 + random.nextInt(40);

@@ -35,7 +35,7 @@ final class SimulatedDisk {
 
     private static final String OTHER_FILE = "other";
 
-    /** What another program leaves free at least. */
+    /** The least space that another program leaves free. */
     private static final long SPARED_BYTES = 16L << 10;
 
     private static final long LONGEST_CALL_NANOS = 2_000_000;
@@ -84,7 +84,7 @@ final class SimulatedDisk {
         return new CrashableFileSystem(SECTOR_BYTES, CAPACITY_BYTES);
     }
 
-    /** What is on it now, to be put back later. */
+    /** A copy of the disk's current content, to be restored later. */
     CrashableFileSystem image() throws IOException {
         CrashableFileSystem copy = blank();
         copy(platter, copy, "");

@@ -46,7 +46,7 @@ final class SimulatedNode {
     private boolean startedWithUnreadPlaces;
 
     /**
-     * What all nodes share.
+     * The environment that all nodes share.
      *
      * @param stores how a node reaches the others
      */
@@ -81,7 +81,7 @@ final class SimulatedNode {
                 : Optional.of(new ReachedChunks(now.server.chunkStore(), () -> now.alive));
     }
 
-    /** What its heartbeats say; nothing while it doesn't run. */
+    /** The disk statuses in the node's heartbeats; empty while it does not run. */
     List<DiskStatus> statuses() {
         Process now = process;
         return now == null || now.server == null || !now.registered ? List.of() : now.server.disks();
@@ -111,7 +111,7 @@ final class SimulatedNode {
         return !mayBeUnaware() && statuses().stream().anyMatch(status -> status.state() != Disk.State.FAILED);
     }
 
-    /** What its repair still has to do. */
+    /** The number of chunks that wait for repair. */
     int waitingChunks() {
         return process == null || process.repair == null
                 ? 0

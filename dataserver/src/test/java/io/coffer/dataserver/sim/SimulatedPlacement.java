@@ -35,7 +35,7 @@ final class SimulatedPlacement {
         return metadata.map();
     }
 
-    /** What heartbeats say, or don't. */
+    /** Sets a node's state, as heartbeats or their absence would. */
     void see(NodeId node, Node.State state) {
         Node known = map().nodes().get(node);
         if (known != null && known.state() != state) {

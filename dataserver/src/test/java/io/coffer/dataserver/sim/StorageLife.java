@@ -111,7 +111,7 @@ public final class StorageLife implements Simulation.Scenario {
         }
     }
 
-    /** What one process sees. */
+    /** Runs one lifetime of the process. */
     private void live() throws InterruptedException, IOException {
         List<Thread> clients = new ArrayList<>();
         for (int client = 0; client < CLIENTS; client++) {
@@ -211,7 +211,7 @@ public final class StorageLife implements Simulation.Scenario {
         }
     }
 
-    /** What a client does. */
+    /** The workload of one client. */
     private void work() throws InterruptedException {
         List<Long> own = new ArrayList<>();
         int steps = 10 + random.nextInt(40);

@@ -16,7 +16,10 @@ final class StorageSim {
     private static final int SEEDS = 48;
     private static final String ENGINE = "io.coffer.dataserver";
 
-    /** Each of these once showed a mistake. What a seed does changes with the engine, so each mistake also has a test of its own. */
+    /**
+     * Each of these once showed a mistake. A seed's run changes with the engine, so each mistake also has a test of its
+     * own.
+     */
     private static final long[] ONCE_FAILED = {
         1798263839599L, 1000322, 1798288566554L, 34, 1798357546314000206L, 1798366325362000152L
     };
