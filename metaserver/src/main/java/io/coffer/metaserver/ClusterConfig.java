@@ -6,11 +6,11 @@ import io.coffer.metaserver.background.ClusterBackground;
 import java.util.List;
 
 /**
- * What a metaserver knows of the cluster that it is part of.
+ * A metaserver's configuration as a member of a cluster.
  *
  * @param self as it puts itself on the cluster map: a metaserver with the addresses at which others reach it
  * @param seeds {@code host:port} of some metaservers; none for the first
- * @param versions of the cluster that this server knows
+ * @param versions the cluster versions that this server knows
  */
 public record ClusterConfig(
         Node self, List<String> seeds, ClusterBackground.Settings background, KnownVersions versions) {

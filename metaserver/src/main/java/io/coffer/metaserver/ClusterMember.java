@@ -60,8 +60,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What makes a metaserver part of a cluster: the port at which it serves, its connections to the others, its heartbeats, its place
- * on the map, and its part of the work for the cluster.
+ * The parts that make a metaserver a member of a cluster: the port at which it serves, its connections to the others,
+ * its heartbeats, its place on the map, and its share of the cluster's work.
  */
 final class ClusterMember implements Closeable, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
@@ -83,7 +83,7 @@ final class ClusterMember implements Closeable, Measured {
     private final ClusterImages images;
     private final Deque<Closeable> opened = new ArrayDeque<>();
 
-    /** What it is made from. */
+    /** The dependencies of a member. */
     record Parts(
             MetaServerIdentity identity,
             ClusterConfig config,
@@ -269,7 +269,7 @@ final class ClusterMember implements Closeable, Measured {
         policies = configured;
     }
 
-    /** What was heard of the nodes while this server led the system group. */
+    /** The heartbeats received while this server led the system group. */
     Heartbeats heartbeats() {
         return heartbeats;
     }

@@ -34,7 +34,7 @@ final class LocalMetadataClient implements MetadataClient {
     private final VersionGate versions;
     private final Executor queries;
 
-    /** @param queries where those are answered that have to wait, for a disk or a leadership check */
+    /** @param queries runs the queries that must wait for a disk or a leadership check */
     LocalMetadataClient(GroupMembers members, MetadataSpace space, VersionGate versions, Executor queries) {
         this.members = members;
         this.space = space;
@@ -50,7 +50,8 @@ final class LocalMetadataClient implements MetadataClient {
         }
         try {
             CommandBounds.check(command);
-            // Others lead, and have room: they aren't found if this server's lack is the answer.
+            // Only the leader checks. If a follower refused for its own lack of space, the caller would never find a
+            // leader that has room.
             if (member.group().leads()) {
                 versions.requireAllowed(member.group(), command);
                 space.requireRoomFor(command);
@@ -114,7 +115,7 @@ final class LocalMetadataClient implements MetadataClient {
         } catch (RefusedException e) {
             return Optional.of(CompletableFuture.failedFuture(e));
         } catch (RuntimeException e) {
-            // Whoever tries again says what is wrong.
+            // The caller falls back to the executor, which reports the error.
             return Optional.empty();
         }
     }
@@ -134,7 +135,7 @@ final class LocalMetadataClient implements MetadataClient {
                 MetadataUnavailableException.notHere("group " + group.value() + " is not on this server"));
     }
 
-    /** @param failure of the leadership check */
+    /** @param failure the failure of the leadership check; null if it succeeded */
     private static <R extends Reply> void answer(
             ConsensusGroup group, Query<R> query, Work work, @Nullable Throwable failure, CompletableFuture<R> reply) {
         if (failure != null) {

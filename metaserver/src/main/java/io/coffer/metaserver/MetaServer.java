@@ -102,7 +102,7 @@ public final class MetaServer implements Closeable, Measured {
     private final Ticker ticker;
     private volatile @Nullable ClusterMember cluster;
 
-    /** What to close, the last opened first. */
+    /** The resources to close, the last opened first. */
     private final Deque<Closeable> opened;
 
     private MetaServer(
@@ -143,7 +143,7 @@ public final class MetaServer implements Closeable, Measured {
      * A group as this server sees it.
      *
      * @param leader the leader's node; empty if this server knows none
-     * @param version of the cluster that the group has reached
+     * @param version the cluster version that the group has reached
      * @param failure why the group has stopped on this server; empty while it runs
      * @param damaged whether files of the group were found damaged on this server
      * @param outsider whether this server has not joined the group yet, or has left it

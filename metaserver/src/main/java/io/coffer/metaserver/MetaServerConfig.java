@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a metaserver is.
+ * The configuration of a metaserver.
  *
  * @param address {@code host:port} at which the other peers of its groups reach it; empty if they have none, and then no port is
  *     opened

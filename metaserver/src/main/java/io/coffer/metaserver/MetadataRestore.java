@@ -31,7 +31,7 @@ public final class MetadataRestore implements Closeable {
     /** Names the backup to which the other files belong. */
     private static final String BACKUP = "backup-";
 
-    /** What may be in a directory without metadata: the record of copies says nothing of what is in it. */
+    /** The entries that a directory without metadata may have; the record of copies says nothing about its content. */
     private static final Set<String> HARMLESS = Set.of(DIRECTORY, "lost+found", "lock", "copies", MetaServer.FOUNDED);
 
     private final FileSystem metadata;

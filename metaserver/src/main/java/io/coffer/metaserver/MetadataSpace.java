@@ -37,8 +37,8 @@ final class MetadataSpace {
     private static final double RESERVE_PART = 0.02;
 
     /**
-     * What may be written yet without any further command: the rows in memory, a compaction, a segment of the log. Less only where
-     * a disk is very small.
+     * The space for writes that need no further command: the rows in memory, a compaction and a segment of the log. The
+     * reserve is smaller only on a very small disk.
      */
     private static final long MIN_RESERVE_BYTES = 128L << 20;
 

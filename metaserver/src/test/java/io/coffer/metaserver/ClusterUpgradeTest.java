@@ -149,7 +149,7 @@ final class ClusterUpgradeTest {
         return MetaCluster.ask(client, GroupId.SYSTEM, new GetClusterId()).version();
     }
 
-    /** Who comes back isn't heard at once. */
+    /** Waits, because the heartbeat of a returning node takes a moment to arrive. */
     private static void awaitRefusal(MetadataClient client, String why) {
         await().atMost(Servers.PATIENCE)
                 .untilAsserted(() -> assertThat(refusal(client)).isEqualTo(why));

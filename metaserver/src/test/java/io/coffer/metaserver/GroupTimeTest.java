@@ -17,7 +17,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What callers over the network know of the groups' time. */
+/** Tests how remote callers learn the groups' time. */
 final class GroupTimeTest {
     private static final Duration BEHIND = Duration.ofHours(1);
 

@@ -193,7 +193,7 @@ final class JoinLoad {
         System.out.printf("%6.1f s  %s%n", (System.nanoTime() - began) / 1e9, what);
     }
 
-    /** Of a file with several names, once. */
+    /** The size of all files; a file with several hard links counts once. */
     private static long bytes(Path root) {
         Set<Object> counted = new HashSet<>();
         try (Stream<Path> files = Files.walk(root)) {

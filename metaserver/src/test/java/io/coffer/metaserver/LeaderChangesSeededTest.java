@@ -96,7 +96,7 @@ final class LeaderChangesSeededTest {
         }
     }
 
-    /** @param expected what the object must still be; null for no condition */
+    /** @param expected the ETag that the object must still have; null for no condition */
     private void write(
             ThreeServers servers,
             VersionHistory history,

@@ -156,7 +156,7 @@ final class LeaderLossTest {
         }
     }
 
-    /** @param expected what the object must still be; null for no condition */
+    /** @param expected the ETag that the object must still have; null for no condition */
     private void write(RemoteMetadataClient client, VersionHistory history, String key, String etag, String expected) {
         WriteCondition condition = expected == null
                 ? WriteCondition.NONE

@@ -81,10 +81,10 @@ final class MetaCluster implements AutoCloseable {
     private final ClusterBackground.Settings settings;
     private final Map<Integer, Host> hosts = new TreeMap<>();
 
-    /** What servers know that start from now on. */
+    /** The cluster versions known to servers that start from now on. */
     KnownVersions versions = KnownVersions.OWN;
 
-    /** What servers were told that are no part of the cluster. */
+    /** The messages to servers that are no longer part of the cluster. */
     final List<String> dismissals = new CopyOnWriteArrayList<>();
 
     /** A machine, so to say: addresses stay, servers come and go. */

@@ -65,7 +65,7 @@ final class MetaClusterTest {
                 }
                 setMembers(client, cluster, 2, 3, 4);
                 cluster.awaitMembers(3, 2, 3, 4);
-                // Who was let go has nothing left.
+                // The removed servers host no members any more.
                 await().atMost(Servers.PATIENCE)
                         .until(() -> cluster.server(0).members().isEmpty()
                                 && cluster.server(1).members().isEmpty());

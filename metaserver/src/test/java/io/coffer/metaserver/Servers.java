@@ -144,9 +144,10 @@ final class Servers {
     }
 
     /**
-     * What a kill leaves of a directory that is in use: what is on disk, and nothing that was only in memory. Copies until nothing
-     * moved meanwhile, as a kill takes no time. The caller has no command under way, so what may still move is a checkpoint's end and
-     * RocksDB's own work: files come, go and grow, and none changes in place. So equal names and sizes mean that nothing moved.
+     * Copies a directory in use as a kill would leave it: with the data on disk, and nothing that was only in memory.
+     * Copies until nothing moved meanwhile, as a kill takes no time. The caller has no command under way, so what may
+     * still move is a checkpoint's end and RocksDB's own work: files come, go and grow, and none changes in place. So
+     * equal names and sizes mean that nothing moved.
      */
     static void copy(Path from, Path to) throws IOException {
         await().atMost(PATIENCE).ignoreExceptionsMatching(Servers::isMoved).until(() -> {

@@ -84,7 +84,7 @@ final class ThreeServers implements AutoCloseable {
                                         d.checkpointLogBytes(),
                                         500,
                                         50,
-                                        // Who was away gets a checkpoint.
+                                        // A server that was away gets a checkpoint.
                                         Duration.ZERO,
                                         List.of()),
                                 base.batches(),

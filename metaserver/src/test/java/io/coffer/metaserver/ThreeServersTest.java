@@ -66,7 +66,7 @@ final class ThreeServersTest {
                         () -> assertThat(etag(servers.server(2).client(), key)).isEqualTo(etag));
     }
 
-    /** Of each server's log. */
+    /** The first index in each server's log. */
     private List<Long> firstLogIndices() throws IOException {
         List<Long> first = new ArrayList<>();
         for (int i = 0; i < ThreeServers.COUNT; i++) {

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What clients did to one key, and the judgement whether it is linearizable. Every write has an ETag of its own, and the group
- * numbers the versions; the history is linearizable if and only if the order of versions contradicts neither real time nor the
- * conditions. Not thread-safe.
+ * Records the clients' operations on one key, and checks that they are linearizable. Every write has an ETag of its
+ * own, and the group numbers the versions; the history is linearizable if and only if the order of versions contradicts
+ * neither real time nor the conditions. Not thread-safe.
  */
 final class VersionHistory {
     /** Time of an operation whose outcome its client never learnt. */
@@ -17,7 +17,7 @@ final class VersionHistory {
 
     /**
      * @param expected the ETag that If-Match named; {@code "-"} for If-None-Match {@code *}; null for no condition
-     * @param version of the group; -1 if unknown
+     * @param version the version number that the group assigned; -1 if unknown
      */
     private record Write(String etag, String expected, long began, long ended, long version) {}
 
@@ -74,7 +74,7 @@ final class VersionHistory {
         return order != null ? order : conditionContradiction(etagOf, byEtag);
     }
 
-    /** Of two operations, one of which ended before the other began, the later one has the later version. */
+    /** If one operation ended before another began, the later one has the later version. */
     private static String orderContradiction(List<long[]> spans) {
         for (long[] early : spans) {
             for (long[] late : spans) {

@@ -55,8 +55,8 @@ public final class Background implements Closeable, Measured {
      * @param release between looks for parts to release; each is a command
      * @param orphans between comparisons of all disks
      * @param orphanPage between the pages of each disk in one comparison
-     * @param orphanAge of the extents compared: above the age from which on groups refuse to commit one, by more
-     *     than clocks differ
+     * @param orphanAge the least age of the compared extents. It exceeds the age at which groups refuse to commit one
+     *     by more than clocks differ
      * @param buckets between looks for buckets that gateways left on their way
      * @param disks between looks at the disks
      * @param volumes between looks for volumes to make, members to replace and buckets to purge
@@ -91,7 +91,8 @@ public final class Background implements Closeable, Measured {
      * Starts it.
      *
      * @param policies the protection policies that need volumes
-     * @param heartbeats of a cluster's nodes, which tell of their disks; empty in a cluster of one process
+     * @param heartbeats the heartbeats of a cluster's nodes, which report their disks; empty in a single-node
+     *     deployment
      */
     public static Background start(
             Scheduler scheduler,

@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a cluster of one process to where it can serve, at every start: names it, makes the root account, registers the node and
- * its disks, and sees to it that the default policy has volumes on all of them, with as many copies as it wants. What is there already
- * stays; a start that was interrupted is finished by the next one.
+ * Brings a cluster of one process to where it can serve, at every start: names it, makes the root account, registers
+ * the node and its disks, and sees to it that the default policy has volumes on all of them, with as many copies as it
+ * wants. Existing state is kept, so the next start finishes an interrupted one.
  */
 public final class ClusterBootstrap {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrap.class);
@@ -44,7 +44,7 @@ public final class ClusterBootstrap {
     }
 
     /**
-     * What there is when it is done.
+     * The result of the bootstrap.
      *
      * @param root the cluster's own account
      */
@@ -111,7 +111,10 @@ public final class ClusterBootstrap {
         giveUpAbsent(map, node, disks);
     }
 
-    /** What the node had and doesn't have now is rebuilt elsewhere if there is room; a disk that comes back registers again. */
+    /**
+     * Gives up the disks that the node no longer has. Their data is rebuilt elsewhere if there is room; a disk that
+     * comes back registers again.
+     */
     private void giveUpAbsent(ClusterMap map, Node node, List<DiskStatus> disks)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         for (Disk known : map.disks().values()) {

@@ -16,7 +16,9 @@ import io.coffer.common.time.WallClock;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** What the first metaserver of a cluster does once: names the cluster, makes the root account, and puts itself on the map. */
+/**
+ * Founds a cluster on its first metaserver: names the cluster, makes the root account, and puts the server on the map.
+ */
 public final class ClusterFoundation {
     private final Calls calls;
     private final RandomGenerator random;
@@ -29,7 +31,7 @@ public final class ClusterFoundation {
     /**
      * Can be interrupted and run again.
      *
-     * @param versions of the cluster that this server knows
+     * @param versions the cluster versions that this server knows
      */
     public Account run(ClusterId cluster, Node self, KnownVersions versions)
             throws MetadataUnavailableException, RefusedException, InterruptedException {

@@ -15,7 +15,7 @@ public interface GroupHost {
     /**
      * How it is.
      *
-     * @param members what it hosts
+     * @param members the group members that the server hosts
      * @param tight whether it has so little room that it refuses what adds something to a group that it leads
      * @param roomBytes its free space beyond the reserve
      */

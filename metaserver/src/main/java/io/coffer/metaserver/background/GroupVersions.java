@@ -23,7 +23,7 @@ final class GroupVersions implements Step {
     private final Calls calls;
     private final Groups groups;
 
-    /** What the groups were told in this time of leading. */
+    /** The version sent to each group during this leadership. */
     private final Map<GroupId, Integer> told = new HashMap<>();
 
     GroupVersions(Calls calls, Groups groups) {

@@ -40,9 +40,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One walk over a partition with a bucket's rules: all versions, then all uploads. What goes is removed by the commands that clients use, on
- * the condition that it still is what was seen, so that a step whose outcome is unknown is simply done again, and what was written
- * meanwhile stays. Used by one thread at a time.
+ * One walk over a partition with a bucket's rules: all versions, then all uploads. Expired items are removed by the
+ * commands that clients use, on the condition that they are unchanged. So a step whose outcome is unknown is simply
+ * repeated, and newer writes survive. Used by one thread at a time.
  */
 final class LifecycleScan {
     private final Calls calls;
@@ -59,7 +59,7 @@ final class LifecycleScan {
     /** The transitions of the page that was read last. They follow its removals, so that nothing is moved only to be deleted. */
     private final Deque<ClassChange> transitions = new ArrayDeque<>();
 
-    /** What goes of the page that was read last. */
+    /** The pending removals from the last page. */
     private final Deque<LifecycleRemoval> removals = new ArrayDeque<>();
 
     /** The newest versions that go for good. They wait until the older versions of their keys are known to be gone. */

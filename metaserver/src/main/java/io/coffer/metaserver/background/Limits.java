@@ -3,7 +3,7 @@ package io.coffer.metaserver.background;
 import io.coffer.common.repair.RepairCapacity;
 import java.time.Duration;
 
-/** The bounds of background work: what one step may do, and how soon the next one comes. */
+/** The bounds of background work: the size of one step, and the pause before the next. */
 final class Limits {
     /** The age from which on the rules refuse to commit an extent. */
     static final Duration COMMIT_LIMIT = io.coffer.metaserver.state.StateLimits.COMMIT_LIMIT;
@@ -53,28 +53,33 @@ final class Limits {
     /** The chunks in one page of a disk that is scanned for orphans. */
     static final int COMPARED_PER_STEP = 1000;
 
-    /** Orphaned chunks that one search may delete on a disk without an operator's word, as a fraction of its live bytes: one part in so many. */
+    /**
+     * Without an operator's consent, one search may delete orphaned chunks up to a disk's live bytes divided by this.
+     */
     private static final long ORPHANS_FRACTION = 20;
 
-    /** Or so many bytes, as a few uploads that broke off are more than that on a small disk: four of the largest chunks. */
+    /**
+     * It may delete this many bytes if that is more, because a few aborted uploads exceed the fraction on a small disk:
+     * four of the largest chunks.
+     */
     private static final long FEW_ORPHANS = 256L << 20;
 
-    /** How often it is noted that the metadata are older than the disks, for as long as that lasts. */
+    /** How often it is recorded that the metadata are older than the disks, for as long as that lasts. */
     static final Duration RESTORE_NOTED_EVERY = Duration.ofMinutes(10);
 
-    /** How often it is looked for an operator's word on orphaned chunks. */
+    /** How often to check for an operator's consent to delete orphaned chunks. */
     static final Duration ALLOWED_ORPHANS_EVERY = Duration.ofSeconds(5);
 
     /** Buckets looked at by one step of the finisher. */
     static final int BUCKETS_PER_STEP = 1000;
 
-    /** Buckets that are on their way, remembered to tell how long. */
+    /** The most buckets in a transitional state whose age is tracked. */
     static final int BUCKETS_ON_THEIR_WAY = 10_000;
 
-    /** A bucket on its way for longer was left behind by its gateway. */
+    /** A bucket that stays in a transitional state for longer was abandoned by its gateway. */
     static final Duration BUCKET_LEFT_BEHIND = Duration.ofMinutes(1);
 
-    /** A change of free space that is worth a command, as a fraction of the disk: one part in so many. */
+    /** A change of free space is reported if it exceeds the disk's size divided by this. */
     static final long REPORTED_FRACTION = 200;
 
     /** Volumes made of one kind at one start, at most: a host has some dozen disks. */
@@ -83,13 +88,16 @@ final class Limits {
     /** Nodes whose heartbeats are remembered. */
     static final int NODES = 20_000;
 
-    /** How long changes of metadata groups are waited for before the groups are looked at again: most end within it, and others follow at once. */
+    /**
+     * How long to wait for changes of metadata groups before the groups are checked again. Most end within it, and
+     * others follow at once.
+     */
     static final Duration MOVES_PATIENCE = Duration.ofSeconds(1);
 
-    /** A node that sent no heartbeat for this long is not there. */
+    /** A node that has sent no heartbeat for this long is down. */
     static final Duration DOWN_AFTER = Duration.ofSeconds(5);
 
-    /** A disk that its node doesn't name for this long, while it names others, is not there any more. */
+    /** A disk that its node omits for this long, while it reports others, is gone. */
     static final Duration DISK_GONE_AFTER = Duration.ofSeconds(30);
 
     /** A disk that is written to is reported this often, however little it changes. */
@@ -134,10 +142,13 @@ final class Limits {
     /** After reading, lifecycle rests for this multiple of the time that the step has taken. */
     static final int LIFECYCLE_REST = 3;
 
-    /** Versions that one step of a purge looks at, one to two milliseconds of a group's time: with the pause behind it, 5,000 in a second at most. */
+    /**
+     * The versions that one step of a purge examines, in one to two milliseconds of a group's time. With the pause
+     * after it, that is at most 5,000 in a second.
+     */
     static final int PURGED_PER_STEP = 100;
 
-    /** Purges that a group tells of at once, those under way first. */
+    /** The most purges that a group reports at once, beginning with those under way. */
     static final int MAX_PURGES = io.coffer.metaserver.state.StateLimits.MAX_PURGES;
 
     /** How often a purge is noted and logged while it goes on. */
@@ -145,7 +156,10 @@ final class Limits {
 
     private Limits() {}
 
-    /** Bytes of orphaned chunks that one search may delete on a disk without an operator's word: never more than half of what it has. */
+    /**
+     * The bytes of orphaned chunks that one search may delete on a disk without an operator's consent: never more than
+     * half of its live bytes.
+     */
     static long orphansPerPass(long liveBytes) {
         return Math.max(liveBytes / ORPHANS_FRACTION, Math.min(FEW_ORPHANS, liveBytes / 2));
     }

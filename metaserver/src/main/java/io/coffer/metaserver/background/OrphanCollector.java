@@ -108,8 +108,8 @@ final class OrphanCollector implements Step, Resumable {
     /**
      * One that goes through all disks.
      *
-     * @param minAge of the extents looked at: longer than the age from which on groups refuse to commit one, by more than clocks
-     *     differ
+     * @param minAge the least age of the examined extents. It exceeds the age at which groups refuse to commit one by
+     *     more than clocks differ
      */
     static OrphanCollector ofAll(
             Calls calls, Chunks chunks, Groups groups, WallClock clock, Duration minAge, OrphanNotes notes) {

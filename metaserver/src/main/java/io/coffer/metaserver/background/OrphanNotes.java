@@ -22,7 +22,7 @@ final class OrphanNotes implements Measured {
     private final Calls calls;
     private final NamedValue<HeldOrphans, MetadataUnavailableException> stored;
 
-    /** What was read or written last, for metrics. */
+    /** The last value read or written, for metrics. */
     private volatile HeldOrphans last = HeldOrphans.NONE;
 
     /** A revision that the cluster map has reached: saves reading it each time. */

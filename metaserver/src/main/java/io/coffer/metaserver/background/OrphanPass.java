@@ -70,7 +70,7 @@ final class OrphanPass {
     /** Orphans whose deletion the disk has missed. They need no operator's word and no budget, unless the disk has many other orphans. */
     private Count missed = new Count();
 
-    /** What may still be deleted; negative while the disk is counted. */
+    /** The number of deletions still allowed; negative while the disk is counted. */
     private long budget = -1;
 
     private final Count deleted = new Count();

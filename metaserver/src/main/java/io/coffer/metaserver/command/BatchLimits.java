@@ -5,16 +5,16 @@ import java.time.Duration;
 /**
  * The bounds of one group's batcher. The defaults are measured; see {@code docs/internals/decisions} under "Raft settings".
  *
- * @param commandBytes of one encoded command; a larger one is refused
- * @param batchBytes of one proposal
- * @param batchCommands of one proposal
- * @param inFlight proposals that are not applied yet
- * @param eagerCommands waiting commands from which on a second and further proposal may go out, if they are half as many as those in
- *     flight; below, they wait for one in flight to return, as a proposal costs far more than a command in it
+ * @param commandBytes the largest encoded command; a larger one is refused
+ * @param batchBytes the most bytes in one proposal
+ * @param batchCommands the most commands in one proposal
+ * @param inFlight the most proposals that are not applied yet
+ * @param eagerCommands the fewest waiting commands that start a further proposal, if they are also half as many as
+ *     those in flight. Fewer wait for a proposal to return, because a proposal costs far more than a command in it
  * @param eagerBytes the same, in bytes
- * @param waitingCommands commands that wait for a proposal; more are turned away
+ * @param waitingCommands the most commands that wait for a proposal; more are refused
  * @param waitingBytes the same, in bytes
- * @param deadline after which a command fails, wherever it is
+ * @param deadline the time after which a command fails, whether it waits or is in flight
  */
 public record BatchLimits(
         int commandBytes,

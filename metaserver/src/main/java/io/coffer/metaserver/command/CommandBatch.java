@@ -9,8 +9,8 @@ import java.util.List;
  *
  * @param stampMicros the leader's clock, in microseconds since 1970, when it closed the batch
  * @param elapsedMicros since the same server closed its last batch, by a clock that can't be set; says something only if that was in the same term
- * @param failures of the leader's rules, when it closed the batch
- * @param changes of the leader's rows by the last entries that it had applied then
+ * @param failures the failures of the leader's rules when it closed the batch
+ * @param changes the hash of the leader's row changes by the last entries that it had applied then
  */
 public record CommandBatch(
         long stampMicros, long elapsedMicros, Failures failures, ChangesHash changes, List<Envelope> envelopes) {

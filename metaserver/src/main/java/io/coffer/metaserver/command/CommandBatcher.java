@@ -58,7 +58,7 @@ public final class CommandBatcher implements Closeable, Measured {
     private final LongAdder turnedAway =
             metrics.counter("coffer.metadata.turned.away", "Commands refused because the queue was full");
 
-    /** A command on its way. */
+    /** A command that waits for its reply. */
     private static final class Waiting {
         final CommandMessages.Envelope envelope;
         final int bytes;
@@ -77,7 +77,7 @@ public final class CommandBatcher implements Closeable, Measured {
         final List<Waiting> commands;
         final int bytes;
 
-        /** Since the one before. */
+        /** The time since the previous batch. */
         final long elapsedMicros;
 
         Batch(List<Waiting> commands, int bytes, long elapsedMicros) {
@@ -88,7 +88,7 @@ public final class CommandBatcher implements Closeable, Measured {
     }
 
     /**
-     * Where the end of a proposal is dealt with.
+     * The executors that handle the end of a proposal.
      *
      * @param applied is called by the group's applier; a continuation that blocks on that thread stops the group
      * @param failed is called by any thread of the log, which may hold its locks
@@ -174,7 +174,10 @@ public final class CommandBatcher implements Closeable, Measured {
         return next;
     }
 
-    /** Whether as much waits as fills a proposal, or half as much as is in flight, but no less than the limits say. */
+    /**
+     * Whether the waiting commands fill a proposal or are half as much as those in flight, and also reach the eager
+     * limits.
+     */
     private boolean isWorthAnother() {
         int enough = Math.max(limits.eagerCommands(), Math.min(inFlightCommands / 2, limits.batchCommands()));
         long enoughBytes = Math.max(limits.eagerBytes(), Math.min(inFlightBytes / 2, limits.batchBytes()));
@@ -236,7 +239,7 @@ public final class CommandBatcher implements Closeable, Measured {
                 late.add(waiting.remove());
             }
             for (Batch batch : inFlight) {
-                // Its place stays taken until its proposal ends: whoever leads next decides what became of it.
+                // The batch stays in flight until its proposal ends, because the next leader decides its outcome.
                 if (batch.commands.getFirst().since - limit < 0) {
                     late.addAll(batch.commands);
                 }
@@ -264,7 +267,7 @@ public final class CommandBatcher implements Closeable, Measured {
         }
     }
 
-    /** Takes no more commands and fails those that wait; those in flight end as they end. */
+    /** Refuses further commands and fails the waiting ones; those in flight run to their end. */
     @Override
     public void close() {
         List<Waiting> left;

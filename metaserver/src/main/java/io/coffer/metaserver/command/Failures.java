@@ -20,8 +20,8 @@ public record Failures(long mark, long asOf) {
     /**
      * The mark after one more failure.
      *
-     * @param index of the entry
-     * @param place of the command in it, from 1; or {@link #WHOLE_ENTRY}
+     * @param index the index of the log entry
+     * @param place the command's position in the entry, from 1; or {@link #WHOLE_ENTRY}
      */
     public static long after(long mark, long index, int place) {
         return FACTOR * mark + PLACES * (index + 1) + place;

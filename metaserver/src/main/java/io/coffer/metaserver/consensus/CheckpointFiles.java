@@ -40,7 +40,7 @@ final class CheckpointFiles {
     /**
      * Returns when the member has stored all files.
      *
-     * @param offer what the member was asked before, and answered
+     * @param offer the offer that the member has already answered
      * @param check verifies each file before its first part is sent
      * @param wanted whether to go on
      */
@@ -82,14 +82,14 @@ final class CheckpointFiles {
         }
     }
 
-    /** Of one part. */
+    /** The checksum of one part. */
     private static ByteString checksum(ByteBuffer data) {
         CRC32C sum = new CRC32C();
         sum.update(data);
         return ByteString.copyFrom(ByteBuffer.allocate(Integer.BYTES).putInt(0, (int) sum.getValue()));
     }
 
-    /** What a part brings. Throws if it isn't what was sent. */
+    /** The data of a part. Throws if its checksum does not match. */
     static ByteBuffer data(FileChunkProto part) throws IOException {
         ByteBuffer data = part.getData().asReadOnlyByteBuffer();
         if (!checksum(data.duplicate()).equals(part.getFileDigest())) {

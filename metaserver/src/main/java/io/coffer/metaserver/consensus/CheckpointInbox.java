@@ -199,7 +199,7 @@ final class CheckpointInbox {
         }
     }
 
-    /** What can't be synced must not be taken for stored by the next transfer, nor at the end of this one. */
+    /** A file that cannot be synced must not count as stored, either in the next transfer or at the end of this one. */
     private void sync(String path) throws IOException {
         try (StorageFile file = group.open(path, OpenMode.READ_WRITE)) {
             file.sync();

@@ -69,7 +69,7 @@ final class CheckpointOffers {
     }
 
     /**
-     * What Ratis is to send.
+     * An accepted offer, with the files that Ratis is to send.
      *
      * @param transfer its name, by which the member tells the parts of one transfer from those of another
      * @param missing the checkpoint with the files that the member lacks

@@ -125,7 +125,7 @@ final class CheckpointReceiver implements ServerInterceptor {
                 .build();
     }
 
-    /** What a group's inbox does with an offer, or with a part. */
+    /** Passes an offer or a part to a group's inbox. */
     @FunctionalInterface
     private interface Handling {
         /** Returns the files that are to be sent. */

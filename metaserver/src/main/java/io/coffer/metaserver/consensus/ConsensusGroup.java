@@ -242,7 +242,10 @@ public final class ConsensusGroup implements Proposer {
         proposal.unavailable(why != null ? unavailable("did not take the proposal", why) : machine.notOpen());
     }
 
-    /** A leader that steps down answers what it had under way with the same exception as what it never took. */
+    /**
+     * The outcome stays unknown: a leader that steps down throws the same exception for proposals in flight as for
+     * those that it never accepted.
+     */
     private MetadataUnavailableException unavailable(String what, Throwable why) {
         return switch (why) {
             case NotLeaderException other ->
@@ -298,7 +301,7 @@ public final class ConsensusGroup implements Proposer {
         }
     }
 
-    /** Answers on the caller's thread from what is applied here. Call it when {@link #readable} has completed. */
+    /** Answers on the caller's thread from the locally applied state. Call it when {@link #readable} has completed. */
     public <R extends Reply> R answer(Query<R> query) throws RefusedException, MetadataUnavailableException {
         countRequest();
         return machine.answer(query);
@@ -316,7 +319,7 @@ public final class ConsensusGroup implements Proposer {
         return readable.isDone() && !readable.isCompletedExceptionally() ? fromMemory(query) : Optional.empty();
     }
 
-    /** The same as {@link #answer}, without waiting for a disk; empty if that can't be. */
+    /** The same as {@link #answer}, without waiting for a disk; empty if that is not possible. */
     public <R extends Reply> Optional<R> fromMemory(Query<R> query) throws RefusedException {
         Optional<R> reply = machine.answerFromMemory(query);
         if (reply.isPresent()) {
@@ -337,11 +340,12 @@ public final class ConsensusGroup implements Proposer {
     }
 
     /**
-     * Takes a checkpoint of what is applied, unless the last one holds all of it, and purges the log before it. That is worth it without a
-     * new checkpoint too: only closed segments of the log can be purged, and a start closes one. One thread at a time.
+     * Takes a checkpoint of the applied state, unless the last one is current, and purges the log before it. Purging is
+     * useful without a new checkpoint too: only closed segments of the log can be purged, and a start closes one. One
+     * thread at a time.
      */
     void checkpoint() throws IOException {
-        // Until the others have taken this one in, Ratis hears of no checkpoint.
+        // Ratis accepts no checkpoint until this member has joined the group.
         if (!division.getInfo().getLifeCycleState().isRunning()) {
             return;
         }
@@ -379,7 +383,10 @@ public final class ConsensusGroup implements Proposer {
                 RatisProperties.duration(ConsensusLimits.PURGE_TIMEOUT));
     }
 
-    /** Makes a copy of the state in a new directory, with at least what was acknowledged before the call. The group goes on meanwhile. */
+    /**
+     * Makes a copy of the state in a new directory, with at least the commands acknowledged before the call. The group
+     * goes on meanwhile.
+     */
     public void copyState(String newDirectory) throws IOException {
         machine.copyState(newDirectory);
     }
@@ -389,7 +396,7 @@ public final class ConsensusGroup implements Proposer {
                 client, self, raftGroup, CallId.getAndIncrement(), ConsensusLimits.PURGE_TIMEOUT.toMillis(), 1));
     }
 
-    /** How it is, as seen from here. */
+    /** The group's status as this member sees it. */
     public MemberStatus status() {
         RaftConfiguration configuration = division.getRaftConf();
         List<Peer> members =
@@ -425,7 +432,7 @@ public final class ConsensusGroup implements Proposer {
                 : peers.stream().noneMatch(peer -> peer.getId().equals(self));
     }
 
-    /** How it is, in figures. */
+    /** This member's figures, for metrics. */
     public RaftFigures figures() {
         RaftLog log = division.getRaftLog();
         long last = logWatch.lastEntry();

@@ -16,7 +16,7 @@ final class ConsensusLimits {
     /** A complete copy lacks fewer entries than this after its process was killed: those under way, and Raft's own. */
     static final int UNACKNOWLEDGED_ENTRIES = 4 * PENDING_ENTRIES;
 
-    /** Bytes of the same; the memory a stalled disk can cost. */
+    /** The most bytes of pending entries, which bounds the memory that a stalled disk can cost. */
     static final long PENDING_BYTES = 32L << 20;
 
     /** Closed segments whose entries stay in memory, per group. Followers close behind are served from there. */
@@ -51,7 +51,7 @@ final class ConsensusLimits {
     /** How often a group that stopped on a full disk looks whether there is room again. */
     static final Duration ROOM_CHECKS = Duration.ofSeconds(2);
 
-    /** How long a division that closes itself may take to begin with it. */
+    /** How long to wait for a division that closes itself to begin closing. */
     static final Duration CLOSING_ITSELF = Duration.ofSeconds(10);
 
     static final Duration CLOSING_CHECKS = Duration.ofMillis(5);
@@ -59,15 +59,15 @@ final class ConsensusLimits {
     /** A leader that hasn't sent a part of a checkpoint for this long has given the transfer up. */
     static final Duration SILENT_SENDER = Duration.ofMinutes(5);
 
-    /** A member may take so long to say which files of a checkpoint it lacks, of thousands. */
+    /** How long a member may take to list the files of a checkpoint that it lacks, of which there can be thousands. */
     static final Duration OFFER = Duration.ofMinutes(2);
 
-    /** Between two offers to one member, whatever became of the first. */
+    /** The pause between two offers to one member, whatever the outcome of the first. */
     static final Duration OFFER_PAUSE = Duration.ofSeconds(1);
 
     /**
-     * A member that is sent a checkpoint has answered each part within this time, however slow its disk is, or the transfer begins again; so has
-     * a new one, or the change of members is given up.
+     * The time in which a member must acknowledge each part of a checkpoint, however slow its disk is. Otherwise the
+     * transfer restarts or, for a new member, the membership change is abandoned.
      */
     static final Duration PART = Duration.ofMinutes(2);
 
@@ -83,7 +83,7 @@ final class ConsensusLimits {
     /** The disk space that must remain free after receiving a checkpoint. */
     static final long SPARE_BYTES = 128L << 20;
 
-    /** Nothing is kept for members that are behind when less than such a part of the disk is free. */
+    /** Nothing is retained for lagging members when the free space is below the disk's size divided by this. */
     static final int SPARE_PART = 20;
 
     /** A copy that stores an entry this much later than the log is given up until it answers. The entry's request can still succeed then. */

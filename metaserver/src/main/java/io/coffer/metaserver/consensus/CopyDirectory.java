@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A directory of a {@link CopySet}. What changes is guarded by the set. */
+/** A directory of a {@link CopySet}. Its mutable state is guarded by the set. */
 final class CopyDirectory {
     static final String GONE = "its files aren't there";
 

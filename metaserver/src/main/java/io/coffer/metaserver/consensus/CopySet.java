@@ -24,9 +24,9 @@ import org.slf4j.LoggerFactory;
  * The directories of a metaserver without other peers. One is live: Raft and the states work there. The others keep copies, each of which is enough
  * to go on with.
  *
- * <p>A copy that has caught up is a member of the set: nothing is acknowledged before all members have it on disk. Who is a member is written to
- * every member, with a higher generation, before anything is acknowledged without a lost one. So at a start {@link CopyChoice} knows which
- * directories have everything; all others are refilled. Thread-safe.
+ * <p>A copy that has caught up is a member of the set: nothing is acknowledged before all members have it on disk. The
+ * membership is written to every member, with a higher generation, before anything is acknowledged without a lost one.
+ * So at a start {@link CopyChoice} knows which directories have everything; all others are refilled. Thread-safe.
  */
 public final class CopySet implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(CopySet.class);
@@ -47,7 +47,7 @@ public final class CopySet implements Closeable {
 
     private volatile boolean abandoned;
 
-    /** What a directory is for the metadata. */
+    /** A directory's role for the metadata. */
     public enum Role {
         /** In use. */
         LIVE,
@@ -297,7 +297,7 @@ public final class CopySet implements Closeable {
     }
 
     /**
-     * Keeps a copy in another directory from now on; does nothing if there is one. What is there is replaced.
+     * Keeps a copy in another directory from now on; does nothing if there is one. The directory's content is replaced.
      *
      * @param directory on the disk that is meant: it must be mounted
      * @param claim makes the directory this server's, once it is known to lack everything
@@ -322,7 +322,7 @@ public final class CopySet implements Closeable {
                 });
             }
             if (!ended(known)) {
-                // What hangs there would go on in the new files, which have the same names.
+                // A hung operation on the old disk would continue in the new files, which have the same names.
                 throw new IOException("the disk that was there before doesn't answer yet");
             }
             synchronized (this) {

@@ -39,7 +39,7 @@ final class DifferenceAlarm {
     /**
      * Takes note of what the state has found, and logs the first difference at once, later ones from time to time.
      *
-     * @param term of the entry that the leader told its hash in
+     * @param term the term of the entry that carried the leader's hash
      */
     void look(Optional<Difference> found, RaftServer server, RaftGroupId raftGroup, long term) {
         if (found.equals(known)) {

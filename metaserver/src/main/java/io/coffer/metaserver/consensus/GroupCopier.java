@@ -55,7 +55,7 @@ final class GroupCopier implements Retention.Member {
     private final Thread thread;
     private final CopyScrub scrub = new CopyScrub(this);
 
-    /** What is there already, and complete; used by the thread alone once it runs. */
+    /** A complete copy that already exists; used only by the copier's thread once it runs. */
     private @Nullable LogCopy resumed;
 
     private volatile @Nullable RaftLog log;
@@ -91,7 +91,7 @@ final class GroupCopier implements Retention.Member {
     /** When its disk last did something, by {@link System#nanoTime}. */
     private volatile long answered = System.nanoTime();
 
-    /** What the directory's owner hears; called by this copier's threads, and by the one that waits. */
+    /** The callbacks to the directory's owner; called by this copier's threads, and by the thread that waits. */
     interface Owner {
         /** Throws unless the directory is there, and others know that it isn't complete. */
         void requireFillable(GroupCopier copier) throws IOException;
@@ -152,7 +152,7 @@ final class GroupCopier implements Retention.Member {
         thread.start();
     }
 
-    // What the group calls
+    // Called by the group
 
     /** The live log is about to sync its newest entries. */
     void wake() {
@@ -527,8 +527,8 @@ final class GroupCopier implements Retention.Member {
             // Under load there is always another entry; what is under way is fewer than a whole batch.
             if (count < BATCH && !waitedFor) {
                 waitedFor = true;
-                // What was applied a moment ago without waiting for this is flushed in the live log, and gets here
-                // next.
+                // Entries that were just applied without waiting for this copy are flushed in the live log, and arrive
+                // here next.
                 joinsAt = liveIndex(RaftLog::getFlushIndex);
             }
             if (waitedFor && stored >= joinsAt) {
@@ -541,7 +541,7 @@ final class GroupCopier implements Retention.Member {
         }
     }
 
-    // What the live log keeps for it
+    // Called by the retention of the live log
 
     @Override
     public long receives() {

@@ -44,9 +44,10 @@ public final class GroupImages {
     }
 
     /**
-     * Makes images the groups of a metaserver that has none and is their only member. What is in them is on the disk, and nobody has it open.
+     * Makes images the groups of a metaserver that has none and is their only member. Their files must be on the disk,
+     * and not open.
      *
-     * @param directory of the images in {@code metadata}; they are gone afterwards
+     * @param directory the directory in {@code metadata} that holds the images; they are gone afterwards
      * @param positions how far each group's state is
      */
     public static void install(

@@ -2,7 +2,7 @@ package io.coffer.metaserver.consensus;
 
 import org.apache.ratis.server.RaftServer;
 
-/** What the owner of a group hears from its machine. Called by Ratis' threads: return at once. */
+/** Receives the events of a group's state machine. Called by Ratis' threads: return at once. */
 interface GroupListener {
     /** Ratis has locked the storage of the division, and opens its state and log next. */
     void starting(RaftServer.Division division);

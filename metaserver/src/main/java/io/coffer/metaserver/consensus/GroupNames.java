@@ -5,7 +5,10 @@ import io.coffer.common.id.GroupId;
 import java.util.Optional;
 import java.util.UUID;
 
-/** What groups are called in Raft and on disk: the cluster's id is in each name, so that a server of another cluster finds nothing here. */
+/**
+ * The names of groups in Raft and on disk. Each contains the cluster's id, so that a server of another cluster finds
+ * nothing here.
+ */
 final class GroupNames {
     private GroupNames() {}
 

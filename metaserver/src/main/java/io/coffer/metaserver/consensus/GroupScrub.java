@@ -126,7 +126,7 @@ final class GroupScrub {
      * damage counts when two attempts in a row find the same.
      *
      * @param settled the last entry that was written to the log and will never be taken back
-     * @param soleMember of a group that never has others; null for any other group
+     * @param soleMember the only member of a group that never has others; null for any other group
      */
     void verifyLog(LongSupplier settled, @Nullable RaftPeerId soleMember) throws IOException {
         String before = "";

@@ -122,7 +122,7 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
         getLifeCycle()
                 .startAndTransition(
                         () -> {
-                            // What was received of a checkpoint before the process ended.
+                            // Deletes a checkpoint that was only partly received before the process ended.
                             directory.deleteRecursively(RaftStorageDirectory.TMP_DIR_NAME);
                             install();
                             LogTail.repair(
@@ -189,7 +189,7 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
         return differences.isRaised();
     }
 
-    /** Opens the state, or what was received in its place. */
+    /** Opens the state, or a received checkpoint that replaces it. */
     private void install() throws IOException {
         long stamp = guard.writeLock();
         try {
@@ -224,7 +224,7 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
         checkpointing.lock();
         try {
             closeState();
-            // Ratis is about to acknowledge what it received, and doesn't sync it.
+            // Ratis is about to acknowledge the received files without syncing them.
             Checkpoints.syncRecursively(directory, RaftStorageDirectory.TMP_DIR_NAME);
         } catch (IOException e) {
             fail("could not make room for a received checkpoint", e);
@@ -299,11 +299,11 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
                 fail("could not apply entry " + new SkippedEntry(group, at), e);
             }
         }
-        // Of a failed one too: Ratis would log each of all the entries that are committed, and its end waits for them.
+        // Also after a failure, or Ratis would log every committed entry, and its shutdown would wait for that.
         return DONE;
     }
 
-    /** The log is about to sync what was written to it: copies of it store that at the same time. */
+    /** Wakes the copies of the log, so that they store the new entries while the log syncs. */
     @Override
     public CompletableFuture<Void> flush(long index) {
         copies.wake();
@@ -341,7 +341,7 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
         return settings.skipped().contains(new SkippedEntry(group, at));
     }
 
-    /** An entry that can be applied is applied, whatever the operator wanted; and that a disk fails is no entry's fault. */
+    /** Skips a listed entry only if applying it fails. A disk error is never a reason to skip. */
     private List<Outcome> applyOrSkip(ReplicatedState open, LogPosition at, ByteBuffer batch) throws IOException {
         try {
             List<Outcome> outcomes = open.apply(at, batch);
@@ -366,7 +366,7 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
         }
     }
 
-    /** Entries that aren't ours: a new leader's first one, changes of the configuration. */
+    /** Notes Ratis' own entries: a new leader's first one, and changes of the configuration. */
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
         if (failure != null) {
@@ -380,7 +380,7 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
 
     // Query
 
-    /** Answers from what is applied now. */
+    /** Answers from the applied state. */
     <R extends Reply> R answer(Query<R> query) throws RefusedException, MetadataUnavailableException {
         long stamp = guard.readLock();
         try {
@@ -401,7 +401,7 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
         return new MetadataUnavailableException("group " + group.value() + " is not open on this server", failure);
     }
 
-    /** The same without waiting for anything; empty if that can't be. */
+    /** Answers without waiting; empty if that is not possible. */
     <R extends Reply> Optional<R> answerFromMemory(Query<R> query) throws RefusedException {
         long stamp = guard.tryReadLock();
         if (stamp == 0) {
@@ -447,7 +447,10 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
         }
     }
 
-    /** Makes a copy of the state in a new directory, with at least what is applied now. It is the caller's, and no checkpoint of the group. */
+    /**
+     * Makes a copy of the state in a new directory, with at least the entries applied so far. The copy belongs to the
+     * caller, and is not a checkpoint of the group.
+     */
     void copyState(String newDirectory) throws IOException {
         checkpointing.lock();
         try {

@@ -39,8 +39,8 @@ final class GroupVotes {
     /**
      * These files have no checksums, so this looks for what would keep the group from being opened.
      *
-     * @param logTerm of an entry in the log; negative if there is none
-     * @param soleMember of a group that never has others; null for any other group
+     * @param logTerm the term of an entry in the log; negative if there is none
+     * @param soleMember the only member of a group that never has others; null for any other group
      * @throws DamagedFileException if the files are implausible
      */
     static void verify(FileSystem group, long logTerm, @Nullable RaftPeerId soleMember) throws IOException {

@@ -52,7 +52,7 @@ final class LogCopy implements Closeable {
     private @Nullable LogEntryProto last;
     private long next;
 
-    /** Of an open one, {@code last} is {@link Long#MAX_VALUE}. */
+    /** A log segment. For an open one, {@code last} is {@link Long#MAX_VALUE}. */
     record Segment(String name, long first, long last) {}
 
     private LogCopy(FileSystem directory, RaftSettings settings) {

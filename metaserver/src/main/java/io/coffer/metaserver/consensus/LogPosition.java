@@ -5,7 +5,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 /**
  * A place in a group's log.
  *
- * @param index of the entry; {@code NONE.index()} before the first
+ * @param index the entry's index; {@code NONE.index()} before the first
  */
 public record LogPosition(long term, long index) {
     /** Before the first entry. */

@@ -22,9 +22,10 @@ import org.slf4j.LoggerFactory;
 /**
  * A leader's side of one other member: sends it the log, and a checkpoint first where the log doesn't reach back far enough.
  *
- * <p>What this adds to Ratis: the checkpoint, and the log behind it, are kept until the member has them ({@link Retention}), and the member is
- * sent only the files that it lacks ({@link CheckpointOffers}), so that a transfer that broke off goes on where it was. Meanwhile it gets
- * heartbeats only. And a member that has lost entries which it had confirmed is sent them again.
+ * <p>Beyond Ratis' behaviour, the checkpoint and the log after it are kept until the member has them ({@link
+ * Retention}), and the member is sent only the files that it lacks ({@link CheckpointOffers}), so that an interrupted
+ * transfer resumes. Meanwhile it gets heartbeats only. And a member that has lost entries which it had confirmed is
+ * sent them again.
  *
  * <p>Ratis has a thread for each appender, which calls everything here but what {@link Retention.Member} asks for.
  */

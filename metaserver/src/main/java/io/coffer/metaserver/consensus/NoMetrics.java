@@ -14,8 +14,9 @@ import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Switches Ratis' own metrics off: a dozen timers per entry, each an insertion into a skip list, were a fifth of its CPU. What
- * an operator needs is counted by the batcher and the groups. Found by {@code java.util.ServiceLoader}, hence public.
+ * Switches Ratis' own metrics off: a dozen timers per entry, each an insertion into a skip list, were a fifth of its
+ * CPU. The batcher and the groups count the figures that operators need. Found by {@code java.util.ServiceLoader},
+ * hence public.
  */
 public final class NoMetrics extends MetricRegistries {
     private static final Timekeeper.Context NO_TIME = () -> 0;

@@ -3,9 +3,9 @@ package io.coffer.metaserver.consensus;
 /**
  * A member of a group in figures, for metrics.
  *
- * @param members of the group, by its own log as far as it is here
+ * @param members the number of the group's members, according to the local log
  * @param term the newest that it has seen
- * @param lastEntry of the log here, committed or not
+ * @param lastEntry the index of the last entry in the local log, committed or not
  * @param committed the last entry here that is known to be committed
  * @param followerLag on the leader: how many entries the follower that is furthest behind lacks, or 0; on others 0
  * @param logEntries that the log here still holds

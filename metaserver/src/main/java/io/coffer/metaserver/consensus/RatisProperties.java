@@ -9,7 +9,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** Our settings in Ratis' words. What is not set here has Ratis' default. */
+/** Translates our settings into Ratis properties. All other properties keep Ratis' defaults. */
 final class RatisProperties {
     /** With nobody to disagree, an election needs no patience. */
     private static final Duration ALONE_FIRST_ELECTION_MIN = Duration.ofMillis(1);

@@ -6,8 +6,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * What a leader keeps for members of its group that are behind: the checkpoint that a member is being sent, and the log that it lacks. Without
- * this, a member that takes longer to receive a checkpoint than the group takes to write the next ones would never catch up.
+ * Keeps the data that lagging members need from their leader: the checkpoint that a member is being sent, and the log
+ * that it lacks. Without this, a member that takes longer to receive a checkpoint than the group takes to write the
+ * next ones would never catch up.
  *
  * <p>A member that has been silent for some minutes is no longer waited for, and nothing is kept for anybody when the disk is nearly full:
  * whoever lacks the log then needs a checkpoint. Thread-safe.

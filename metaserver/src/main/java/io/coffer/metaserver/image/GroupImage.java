@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * The files of one group's state at one moment.
  *
- * @param name what its {@link ImageSource} calls it
+ * @param name the image's name in its {@link ImageSource}
  * @param applied the last log entry that it has for sure
- * @param version of the cluster, which the group had reached
+ * @param version the cluster version that the group had reached
  */
 public record GroupImage(String name, long applied, int version, List<File> files) {
     public GroupImage {

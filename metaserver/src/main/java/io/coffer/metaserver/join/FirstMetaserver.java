@@ -25,9 +25,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the first metaserver of a cluster does that no other node does: makes the cluster's id, key and certificate authority and its own
- * certificate, and hands the authority to the system group. Each is durable before the next is made from it, and the authority's file goes
- * only when the group has it, so that a start which was interrupted is finished by the next one. Used by one thread at a time.
+ * The steps that only a cluster's first metaserver takes: it makes the cluster's id, key and certificate authority and
+ * its own certificate, and hands the authority to the system group. Each is durable before the next is made from it,
+ * and the authority's file goes only when the group has it, so that a start which was interrupted is finished by the
+ * next one. Used by one thread at a time.
  */
 public final class FirstMetaserver {
     private static final Logger LOG = LoggerFactory.getLogger(FirstMetaserver.class);
@@ -44,7 +45,7 @@ public final class FirstMetaserver {
 
     /**
      * @param keys the directory of keys
-     * @param life of this node's certificate
+     * @param life the lifetime of this node's certificate
      */
     public FirstMetaserver(FileSystem keys, Duration life, WallClock clock, SecureRandom random) {
         this.keys = keys;
@@ -53,7 +54,7 @@ public final class FirstMetaserver {
         this.random = random;
     }
 
-    /** Who the cluster's first node is, and its key. */
+    /** The identity of the cluster's first node, and the cluster's key. */
     public record Founded(NodeIdentity identity, ClusterKey clusterKey) {}
 
     /**

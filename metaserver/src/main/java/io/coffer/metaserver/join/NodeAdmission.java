@@ -51,7 +51,7 @@ public final class NodeAdmission {
     private final WallClock clock;
     private final SecureRandom random;
 
-    /** @param life of the certificates it gives */
+    /** @param life the lifetime of the certificates that it issues */
     public NodeAdmission(
             MetadataClient metadata, ClusterKey clusterKey, Duration life, WallClock clock, SecureRandom random) {
         this.metadata = metadata;
@@ -89,8 +89,8 @@ public final class NodeAdmission {
     public record Admitted(Issued issued, Optional<ClusterKey> clusterKey) {}
 
     /**
-     * Uses a token up for a node. The same node may come again with the same key, after a lost answer or a crash. What a token allows
-     * is to be a node of its role, also one that there was before.
+     * Uses a token up for a node. The same node may come again with the same key, after a lost answer or a crash. A
+     * token admits any node of its role, also one that was a member before.
      */
     public CompletableFuture<Admitted> join(Applicant applicant) {
         PublicKey key;

@@ -58,18 +58,21 @@ public final class GroupMachine implements AutoCloseable {
     private final GroupRules rules;
     private final GroupQueries queries;
 
-    /** The last tick of the group's clock; the applier's. */
+    /** The last tick of the group's clock. Used by the apply thread. */
     private long clock;
 
-    /** The applier's, too; negative before the first entry. */
+    /** The time of the {@link LockClock}; negative before the first entry. Used by the apply thread. */
     private long lockClock;
 
-    /** Which commands the rules have failed on, and the index of the last entry with one: the applier's, too. */
+    /**
+     * The mark of the commands that the rules have failed on, and the index of the last entry with one. Used by the
+     * apply thread.
+     */
     private long failureMark;
 
     private long failedAt;
 
-    /** The same for any thread. */
+    /** The failures, published for other threads. */
     private volatile Failures failures;
 
     /** The hashes of the last entries' changes. Used by the apply thread. */
@@ -107,7 +110,7 @@ public final class GroupMachine implements AutoCloseable {
     /**
      * Opens a group's state in a directory whose parent exists, or creates it.
      *
-     * @param map hears of the cluster map, if it is the system group
+     * @param map is notified of the cluster map, if this is the system group
      * @param nodes which versions the nodes know, for answers of the system group
      * @throws io.coffer.metaserver.store.StoreException if it can't be read or isn't such a group's
      */
@@ -154,7 +157,8 @@ public final class GroupMachine implements AutoCloseable {
      * Applies a log entry: all its commands that aren't refused, and its index, or nothing. A command that the rules fail on is refused, as every
      * member fails on it alike.
      *
-     * <p>An exception is a failed disk, a damaged state, or a state that differs from the leader's: it is as before, and the group must stop here.
+     * <p>An exception means a failed disk, a damaged state, or a state that differs from the leader's. The state is
+     * then unchanged, and the group must stop here.
      *
      * @return an outcome per command, in their order
      */
@@ -187,7 +191,7 @@ public final class GroupMachine implements AutoCloseable {
         return outcomes;
     }
 
-    /** Passes over an entry that can't be applied, on an operator's word: it counts as applied, and changes nothing. */
+    /** Skips an entry that cannot be applied, at an operator's request: it counts as applied, and changes nothing. */
     public void skip(long term, long index) {
         commit(store.begin(), new AppliedIndex(term, index), List.of(Failures.WHOLE_ENTRY));
         hash.beginBehind(index);
@@ -196,7 +200,7 @@ public final class GroupMachine implements AutoCloseable {
 
     /**
      * @param failed the places of the entry's commands that the rules failed on
-     * @return a hash of what has changed
+     * @return a hash of the changes
      */
     private long commit(Transaction tx, AppliedIndex at, List<Integer> failed) {
         long mark = failureMark;
@@ -240,12 +244,12 @@ public final class GroupMachine implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /** The child for which the group is paused. The applier asks. */
+    /** The child for which the group is paused. Only the apply thread may call it. */
     public Optional<GroupId> forking() {
         return forking;
     }
 
-    /** The version of the cluster that the group has reached. Any thread asks. */
+    /** The version of the cluster that the group has reached. Any thread may call it. */
     public int version() {
         return store.version();
     }
@@ -260,12 +264,18 @@ public final class GroupMachine implements AutoCloseable {
         return changes;
     }
 
-    /** The last entries found that changed something else here than on the leader; empty if there are none since this was opened. Any thread asks. */
+    /**
+     * The last entries found that changed something else here than on the leader; empty if there are none since this
+     * was opened. Any thread may call it.
+     */
     public Optional<Difference> difference() {
         return difference;
     }
 
-    /** Time that two leaders watched one after the other would count twice: only within a term it is one and the same. */
+    /**
+     * The elapsed time that the leader has measured. It counts only within a term, because the measurements of two
+     * leaders could overlap.
+     */
     private OptionalLong watched(long term, CommandBatch batch) {
         return store.applied().term() == term ? OptionalLong.of(batch.elapsedMicros()) : OptionalLong.empty();
     }
@@ -288,7 +298,7 @@ public final class GroupMachine implements AutoCloseable {
                 return outcome;
             }
         } catch (StoreException | InvariantViolation e) {
-            // Other members may have what this one lacks.
+            // The fault may be local, so a refusal could differ from the other members' outcome.
             throw e;
         } catch (RuntimeException e) {
             tx.rollback(before);
@@ -303,7 +313,7 @@ public final class GroupMachine implements AutoCloseable {
         return outcome;
     }
 
-    /** The last tick of the group's clock, milliseconds since 1970. The applier asks. */
+    /** The last tick of the group's clock, milliseconds since 1970. Only the apply thread may call it. */
     public long timeMillis() {
         return TimeUnit.MICROSECONDS.toMillis(clock);
     }
@@ -314,7 +324,7 @@ public final class GroupMachine implements AutoCloseable {
         return (R) queries.answer(store, query);
     }
 
-    /** The same without waiting for a disk; empty if that can't be. */
+    /** Answers without waiting for a disk; empty if that is not possible. */
     @SuppressWarnings("unchecked") // as above
     public <R extends Reply> Optional<R> answerFromMemory(Query<R> query) throws RefusedException {
         return (Optional<R>) queries.answerFromMemory(store, query);

@@ -31,8 +31,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is on the disks that survived, compared with restored metadata. Disks are only listed and learn nothing, so a restore that breaks off leaves them fit
- * for the former metadata. The findings grow with the chunks and are kept in scratch stores. Several threads may add nodes, and afterwards several may ask.
+ * Compares the content of the surviving disks with restored metadata. Disks are only listed and learn nothing, so a
+ * restore that breaks off leaves them fit for the former metadata. The findings grow with the chunks and are kept in
+ * scratch stores. Several threads may add nodes, and afterwards several may ask.
  */
 public final class DiskSurvey {
     /** The scratch store follows no log, so every commit names this entry. */

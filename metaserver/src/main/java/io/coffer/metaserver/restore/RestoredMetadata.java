@@ -92,7 +92,7 @@ public final class RestoredMetadata implements AutoCloseable {
     /**
      * Opens the states.
      *
-     * @param directories of the groups, the system group among them
+     * @param directories the directories of the groups, including the system group
      * @param scratch a new directory, which the caller deletes
      * @param listings the prefix of further directories, which an earlier attempt with the same backup may have left
      * @throws IOException if one is damaged or from a newer release; the message is for an operator
@@ -207,8 +207,8 @@ public final class RestoredMetadata implements AutoCloseable {
     /**
      * Puts everything right, durably.
      *
-     * @param notes of the restored store, with a history of its own; the last backup is this one
-     * @param sealer of the cluster's key
+     * @param notes the backup notes of the restored store, with a history of its own; the last backup is this one
+     * @param sealer seals with the cluster's key
      * @param founder the only metaserver of a restored cluster; empty for a store of one process
      * @param nowMillis by this host's clock
      * @return how far each group is

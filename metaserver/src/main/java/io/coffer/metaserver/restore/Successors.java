@@ -79,7 +79,7 @@ final class Successors {
     /**
      * Takes a chunk that the backup doesn't know, if it belongs to a successor.
      *
-     * @param tx of the scratch store
+     * @param tx a transaction on the scratch store
      */
     boolean offer(Transaction tx, Member.Location location, ChunkDescriptor chunk) {
         if (!(chunk.scheme() instanceof ProtectionScheme.ErasureCoded scheme)) {

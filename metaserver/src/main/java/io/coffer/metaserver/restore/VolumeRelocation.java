@@ -83,7 +83,7 @@ final class VolumeRelocation {
         for (int slot = 0; slot < former.size(); slot++) {
             assign(slot, former.get(slot).location());
         }
-        // What is left are slots of which nothing was found, and whose disk has another slot now or isn't known.
+        // The remaining slots have no chunk that was found, and their disk is unknown or has another slot now.
         if (places.size() < width) {
             fill(
                     width,

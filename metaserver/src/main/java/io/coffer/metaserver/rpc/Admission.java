@@ -3,7 +3,7 @@ package io.coffer.metaserver.rpc;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Bounds what is being worked on. Thread-safe. */
+/** Limits the number and size of concurrent calls. Thread-safe. */
 final class Admission {
     private final int maxCalls;
     private final long maxBytes;

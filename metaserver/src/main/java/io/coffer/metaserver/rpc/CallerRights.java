@@ -35,9 +35,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What each role may ask of a metaserver, so that a node whose key was stolen is worth no more than a node of its kind: dataservers speak
- * about themselves and read the map; gateways do what clients and operators need, but never see the certificate authority; what isn't
- * named here is between metaservers. A node that was removed may ask nothing. Thread-safe.
+ * Limits the calls that each role may make to a metaserver, so that a stolen key is worth no more than a node of its
+ * kind. Dataservers report on themselves and read the map. Gateways make the calls that clients and operators need, but
+ * never see the certificate authority. All other calls are for metaservers only. A node that was removed may ask
+ * nothing. Thread-safe.
  */
 public final class CallerRights implements ServerInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(CallerRights.class);
@@ -135,7 +136,10 @@ public final class CallerRights implements ServerInterceptor {
         }
     }
 
-    /** A call with many answers, which ends when its caller is removed. Who ends it needn't be the one who answers. */
+    /**
+     * A call with many answers, which ends when its caller is removed. The thread that ends it need not be the one that
+     * answers.
+     */
     private static final class Lasting<Q, R> extends SimpleForwardingServerCall<Q, R> {
         private final NodeId caller;
         private final Predicate<NodeId> removed;
@@ -194,7 +198,7 @@ public final class CallerRights implements ServerInterceptor {
                                 || Node.NAME.matcher(node.getName()).matches());
             }
             case REGISTER_DISK ->
-                // Of a gateway for an operator who calls a disk lost.
+                // A gateway sends this for an operator who declares a disk lost.
                 caller.role() != Node.Role.DATASERVER
                         || is(caller, command.getRegisterDisk().getDisk().getNode());
             case ADOPT_DISKS -> is(caller, command.getAdoptDisks().getNode());

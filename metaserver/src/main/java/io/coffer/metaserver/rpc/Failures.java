@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What callers are told when a node's request for a certificate fails. */
+/** Translates the failure of a node's request for a certificate into a gRPC status. */
 final class Failures {
     private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
 

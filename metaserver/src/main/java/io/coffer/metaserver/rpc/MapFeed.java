@@ -41,7 +41,7 @@ public final class MapFeed implements MapListener, Closeable {
     /** A change in messages. */
     record Change(long from, long revision, List<MapUpdate> messages, long bytes) {}
 
-    /** What a watcher does next. */
+    /** A watcher's next step. */
     sealed interface Next {
         /** Nothing has changed. */
         record Nothing() implements Next {}
@@ -93,7 +93,7 @@ public final class MapFeed implements MapListener, Closeable {
         }
     }
 
-    /** What comes after a revision, waited for if it is not there yet. */
+    /** The next step after a revision; waits if there is no newer one yet. */
     Next after(long revision, Duration atMost) throws InterruptedException {
         long left = atMost.toNanos();
         lock.lockInterruptibly();

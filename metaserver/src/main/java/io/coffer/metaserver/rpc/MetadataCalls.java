@@ -36,8 +36,8 @@ final class MetadataCalls {
     /**
      * Begins a call, on the caller's thread.
      *
-     * @param work what it is for; entered while it is answered
-     * @param span of the call here; ends with it
+     * @param work the work that the call belongs to; entered while it is answered
+     * @param span the call's server span; it ends with the call
      */
     void perform(
             MessageLite message,

@@ -56,10 +56,10 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
     private volatile boolean closed;
 
     /**
-     * @param local of the groups of this process
-     * @param queries runs what reads a disk
+     * @param local the client for the groups of this process
+     * @param queries runs the queries that read a disk
      * @param pushed the map that this process follows as a client
-     * @param heartbeats hears them while this process leads the system group, and answers
+     * @param heartbeats answers heartbeats while this process leads the system group
      */
     public MetadataRpc(
             MetadataClient local,
@@ -108,7 +108,7 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
     }
 
     /**
-     * The same without waiting for anything; empty if that can't be.
+     * Answers a query without waiting; empty if that is not possible.
      *
      * @throws IllegalArgumentException if it isn't a query of this version
      */
@@ -200,7 +200,7 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
         out.onCompleted();
     }
 
-    /** Ends the streams of commands and queries when what they have is answered. */
+    /** Ends the streams of commands and queries once their pending calls are answered. */
     @Override
     public void close() {
         closed = true;

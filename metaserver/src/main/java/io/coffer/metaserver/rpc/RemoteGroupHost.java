@@ -31,7 +31,7 @@ public final class RemoteGroupHost implements GroupHost {
     private final Supplier<Optional<Channel>> channel;
     private final String label;
 
-    /** @param label what to call the server in messages */
+    /** @param label the server's name in messages */
     public RemoteGroupHost(Supplier<Optional<Channel>> channel, String label) {
         this.channel = channel;
         this.label = label;

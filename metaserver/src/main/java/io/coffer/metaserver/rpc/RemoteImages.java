@@ -29,7 +29,7 @@ public final class RemoteImages implements ImageSource {
     private final Supplier<Optional<Channel>> channel;
     private final String label;
 
-    /** @param label what to call the server in messages */
+    /** @param label the server's name in messages */
     public RemoteImages(Supplier<Optional<Channel>> channel, String label) {
         this.channel = channel;
         this.label = label;

@@ -25,7 +25,7 @@ final class RpcLimits {
      */
     static final int KEPT_CHANGES = 4096;
 
-    /** Bytes of the same. */
+    /** The most bytes of those changes. */
     static final long KEPT_CHANGE_BYTES = 16L << 20;
 
     /** How often a watcher hears that nothing has changed. */
@@ -40,7 +40,7 @@ final class RpcLimits {
     /** How long a connection lasts without calls. */
     static final Duration IDLE = Duration.ofMinutes(5);
 
-    /** How long what is under way may take when the server closes. */
+    /** How long the calls in progress may take when the server closes. */
     static final Duration GRACE = Duration.ofSeconds(2);
 
     /** How long one metaserver waits for another. */

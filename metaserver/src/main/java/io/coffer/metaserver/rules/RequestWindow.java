@@ -21,7 +21,7 @@ public final class RequestWindow {
 
     private RequestWindow() {}
 
-    /** The outcome if it is settled already: remembered, or too old to tell. */
+    /** The stored outcome of a repeated request, or a refusal if its id is too old; null for a new request. */
     public static @Nullable Outcome settled(Transaction tx, Stamp stamp, RequestId request) {
         if (request.birthMillis() < stamp.nowMillis() - WINDOW_MILLIS) {
             return new Outcome.Refused(new RefusedException(Refusal.REQUEST_TOO_OLD));
@@ -34,8 +34,8 @@ public final class RequestWindow {
     }
 
     /**
-     * Forgets what {@link #settled} refuses anyway, once per period of the group's time. Stays a period behind it, so that no
-     * row is concerned that this transaction may have put.
+     * Deletes the rows of ids that {@link #settled} refuses anyway, once per period of the group's time. It stays one
+     * period behind the window, so that it never touches a row that this transaction has written.
      */
     public static void expire(Transaction tx, Stamp stamp) {
         Long row = tx.get(Tables.NUMBERS, Tables.EXPIRED);

@@ -29,13 +29,13 @@ public final class StateLimits {
     /** S3: bytes of one object that was assembled. */
     public static final long MAX_OBJECT_BYTES = 50L << 40;
 
-    /** Bytes of one inline payload: what gateways inline is far below, and a log entry must hold it. */
+    /** Bytes of one inline payload: the gateways' own limit is far lower, and a log entry must hold it. */
     public static final int MAX_INLINE_BYTES = 1 << 20;
 
     /** Runs of one version or part: 10,000 parts' worth, so that a row stays below a megabyte or so. */
     public static final int MAX_RUNS = 10_000;
 
-    /** Objects that one is composed of by one request. */
+    /** The most sources of one compose request. */
     public static final int MAX_SOURCES = 1000;
 
     /** Versions that one step of a purge looks at: a few milliseconds of apply. */
@@ -44,7 +44,7 @@ public final class StateLimits {
     /** Purges in one answer. */
     public static final int MAX_PURGES = 1000;
 
-    /** How long a client's token is remembered: S3 says no number; its SDKs repeat a request within minutes. */
+    /** How long a client's token is remembered: S3 documents no time, and its SDKs repeat a request within minutes. */
     public static final Duration TOKEN_WINDOW = Duration.ofHours(1);
 
     /** S3: deletes in one request. */

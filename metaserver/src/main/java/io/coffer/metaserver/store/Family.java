@@ -33,12 +33,12 @@ public enum Family {
     UPLOADS(Use.BUCKET, Shape.SCANNED),
     PARTS(Use.BUCKET, Shape.SCANNED),
     ASSEMBLIES(Use.BUCKET, Shape.FEW),
-    /** What appended and composed objects consist of. */
+    /** The pieces of appended and composed objects. */
     PIECES(Use.BUCKET, Shape.SCANNED),
     /** Answers to requests that clients may repeat. */
     CLIENT_TOKENS(Use.BUCKET, Shape.QUEUE),
     EXTENTS(Use.BUCKET, Shape.POINTS),
-    /** What removed versions consisted of, until readers are done. */
+    /** The content of removed versions, kept until readers are done. */
     RETIRED(Use.BUCKET, Shape.QUEUE),
     RECLAIM(Use.BUCKET, Shape.QUEUE);
 

@@ -1,9 +1,9 @@
 package io.coffer.metaserver.store;
 
 /**
- * What a group's store says of itself in its first row.
+ * The format row, which is the first row of a group's store.
  *
- * @param version of the cluster that the group has reached: programs that don't know it leave the store alone
+ * @param version the cluster version that the group has reached; programs that do not know it leave the store alone
  */
 public record GroupFormat(int version, GroupKind kind) {
     static final Table.Codec<GroupFormat> CODEC = new Table.Codec<>() {

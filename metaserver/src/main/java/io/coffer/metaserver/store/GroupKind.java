@@ -1,6 +1,6 @@
 package io.coffer.metaserver.store;
 
-/** What a group keeps. */
+/** The kind of a metadata group. */
 public enum GroupKind {
     SYSTEM((byte) 'S'),
     BUCKET((byte) 'B');
@@ -20,7 +20,7 @@ public enum GroupKind {
         throw new IllegalArgumentException("no kind of group: " + mark);
     }
 
-    /** What the format row says of it. */
+    /** The byte for this kind in the format row. */
     byte mark() {
         return mark;
     }

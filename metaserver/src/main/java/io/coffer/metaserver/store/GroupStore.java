@@ -68,7 +68,7 @@ public final class GroupStore implements AutoCloseable {
     private final ReadOptions latest = new ReadOptions();
     private volatile AppliedIndex applied = AppliedIndex.NONE;
 
-    /** What the format row says. */
+    /** The cluster version in the format row. */
     private volatile int version = KnownVersions.FIRST;
 
     /** Others after each commit that changes partitions; null during one. */
@@ -266,8 +266,8 @@ public final class GroupStore implements AutoCloseable {
     }
 
     /**
-     * What is known of partitions now. It is true of a snapshot, too, if it is the same before and after the snapshot was taken. Null while
-     * they change.
+     * The current cache of partitions. It is also valid for a snapshot if it is the same before and after the snapshot
+     * was taken. Null while the partitions change.
      */
     @Nullable
     KnownPartitions partitions() {
@@ -422,7 +422,7 @@ public final class GroupStore implements AutoCloseable {
     }
 
     /**
-     * @param snapshot of this store's; null for the state now
+     * @param snapshot a snapshot of this store; null for the current state
      * @param steps after which the scan stops; null for never
      */
     <V> Rows<V> scan(

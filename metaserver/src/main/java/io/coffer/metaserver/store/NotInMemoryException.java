@@ -1,6 +1,6 @@
 package io.coffer.metaserver.store;
 
-/** What {@link GroupStore#memory} was asked for is on disk, or may be. */
+/** The row requested through {@link GroupStore#memory} is on disk, or may be. */
 public final class NotInMemoryException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

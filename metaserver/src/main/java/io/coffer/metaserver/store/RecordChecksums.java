@@ -73,7 +73,7 @@ final class RecordChecksums {
         return read(0, BLOB_FILE_HEADER_BYTES).getInt(BLOB_FAMILY_OFFSET);
     }
 
-    /** @param end of the last record that was written completely */
+    /** @param end the end of the last record that was written completely */
     void verifyManifest(long end) throws IOException {
         long at = 0;
         while (at < end) {

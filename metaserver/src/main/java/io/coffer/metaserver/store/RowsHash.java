@@ -16,7 +16,10 @@ final class RowsHash {
     private static final int DELETED = -1;
     private static final int DELETED_RANGE = -2;
 
-    /** What tells the rows of a family from equal ones of another: made of its name on disk, which stays. */
+    /**
+     * The seed that distinguishes a family's rows from equal rows of another. It derives from the family's name on
+     * disk, which never changes.
+     */
     private static final Map<Family, Integer> SEEDS = Arrays.stream(Family.values())
             .collect(Collectors.toMap(
                     family -> family, RowsHash::seed, (one, _) -> one, () -> new EnumMap<>(Family.class)));

@@ -8,12 +8,15 @@ import org.rocksdb.RocksDBException;
 
 /** Reads what stores say of themselves without opening them, so that a program can leave alone what it doesn't know: nothing is changed. */
 public final class StoredFormat {
-    /** Of a few tables there is no need to keep the others open. */
+    /** Reading one row needs only a few tables open. */
     private static final int MAX_OPEN_FILES = 16;
 
     private StoredFormat() {}
 
-    /** What the store in a directory says; empty if there is none that can be read, of which whoever opens it says more. */
+    /**
+     * Reads the format of the store in a directory; empty if there is no readable store, in which case opening it
+     * reports the reason.
+     */
     public static Optional<GroupFormat> read(String directory) {
         if (!new File(directory, "CURRENT").exists()) {
             return Optional.empty();

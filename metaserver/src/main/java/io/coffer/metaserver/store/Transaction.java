@@ -15,9 +15,9 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * Changes on top of a store, seen by their own reads, and nowhere else until {@link GroupStore#commit}. Values are kept as
- * objects and encoded once, at the commit, however often they change. What was read is remembered, so the store must not
- * change before the commit. Not thread-safe.
+ * Changes on top of a store, seen by their own reads, and nowhere else until {@link GroupStore#commit}. Values are kept
+ * as objects and encoded once, at the commit, however often they change. Reads are cached, so the store must not change
+ * before the commit. Not thread-safe.
  *
  * <p>{@link #mark} and {@link #rollback} take back what was changed in between, exactly. A scan must be closed before the
  * rows it stands on change.
@@ -38,7 +38,7 @@ public final class Transaction implements Reader {
     /** A row's value; null when there is none. */
     private record Change<V>(Table.Codec<V> codec, @Nullable V value) {}
 
-    /** What a row was before a change; no change for as it is stored. */
+    /** A row's state before a change; a null change means the stored value. */
     private static final class Undo {
         private final TreeMap<byte[], Change<?>> family;
         private final byte[] key;
@@ -154,7 +154,10 @@ public final class Transaction implements Reader {
         return false;
     }
 
-    /** What was changed of a table's rows whose keys begin with {@code prefix}: values, and null for those that are gone. */
+    /**
+     * Visits the changed rows of a table whose keys begin with {@code prefix}, with their values, or null for deleted
+     * rows.
+     */
     public <V> void changes(Table<V> table, byte[] prefix, ChangedRow<V> each) {
         TreeMap<byte[], Change<?>> rows = changes.get(table.family());
         if (rows == null) {

@@ -40,7 +40,7 @@ final class WriteBuffers implements AutoCloseable {
     private final Thread thread =
             Thread.ofPlatform().daemon().name("write-buffers").unstarted(this::run);
 
-    /** What is known of a group. The lock is held while its store is used here. */
+    /** The flush state of a group. The lock is held while its store is used here. */
     private static final class Held {
         final ReentrantLock lock = new ReentrantLock();
         boolean closed;
@@ -66,7 +66,7 @@ final class WriteBuffers implements AutoCloseable {
 
     /**
      * @param bytes that all groups may hold together
-     * @param cache of which they are a part
+     * @param cache the cache to which the buffers are charged
      */
     static WriteBuffers start(long bytes, Cache cache) {
         WriteBuffers buffers = new WriteBuffers(bytes, cache);
@@ -131,7 +131,7 @@ final class WriteBuffers implements AutoCloseable {
         }
     }
 
-    /** What a group holds; nothing if all of it is on disk. */
+    /** The memory that a group's unflushed rows take; zero if all are on disk. */
     private static Usage usage(GroupStore store, Held held, long now) {
         held.lock.lock();
         try {

@@ -26,7 +26,7 @@ public final class AtomicFileOutputStream extends FilterOutputStream implements 
         this.content = content;
     }
 
-    /** What is left of a write that did not end; Ratis deletes it when it opens a group. */
+    /** The file that an unfinished write leaves; Ratis deletes it when it opens a group. */
     public static File getTemporaryFile(File target) {
         return new File(target.getPath() + FileSystem.TEMPORARY_SUFFIX);
     }

@@ -49,7 +49,7 @@ final class ClusterBootstrapTest {
     private final MemoryMetadata metadata = cluster.metadata;
     private final ClusterBootstrap bootstrap = new ClusterBootstrap(metadata, time, new Random(4));
 
-    /** What the node says of its disks. */
+    /** The disk statuses that the node reports. */
     private List<DiskStatus> reported = List.of();
 
     private static List<DiskStatus> disks(int count) {

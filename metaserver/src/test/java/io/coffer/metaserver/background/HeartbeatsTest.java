@@ -28,7 +28,7 @@ final class HeartbeatsTest {
         return new NodeId(new UUID(1, node));
     }
 
-    /** What a node with a clock that is so far off is told, as an offset from this host's. */
+    /** The time sent to a node whose clock is off by this much, as an offset from this host's. */
     private long told(int node, long offMillis) {
         long millis = heartbeats.received(new Heartbeat(id(node), List.of(), time.millis() + offMillis));
         assertThat(millis).isNotEqualTo(Heartbeats.UNKNOWN);

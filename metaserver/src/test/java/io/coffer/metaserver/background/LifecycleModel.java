@@ -23,7 +23,7 @@ final class LifecycleModel {
         this.day = day;
     }
 
-    /** What may be removed at a moment, and as what. */
+    /** The versions that may be removed at a moment, with the permitted kinds of removal. */
     Map<Long, Set<LifecycleRemoval.Kind>> due(List<ObjectVersion> all, long now) {
         Map<String, List<ObjectVersion>> keys = new LinkedHashMap<>();
         all.forEach(version ->

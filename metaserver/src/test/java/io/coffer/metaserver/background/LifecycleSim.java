@@ -104,7 +104,7 @@ final class LifecycleSim {
         private boolean clientsAct;
         int removed;
 
-        /** What has been due lately, and as what: of this span of time and of the one before. */
+        /** The versions that were due in this span of time or the one before, with their kinds of removal. */
         private final Map<Long, Set<LifecycleRemoval.Kind>> due = new HashMap<>();
 
         private final Map<Long, Set<LifecycleRemoval.Kind>> wasDue = new HashMap<>();
@@ -115,7 +115,10 @@ final class LifecycleSim {
         private final Set<String> dueUploads = new HashSet<>();
         private final Set<String> wasDueUploads = new HashSet<>();
 
-        /** Of each leader in this span, which ends when all have done enough to have removed what they had found before it. */
+        /**
+         * The steps of each leader in this span, which ends when all have done enough to remove the versions that they
+         * had found before it.
+         */
         private final Map<LifecycleEngine, Integer> steps = new HashMap<>();
 
         Run(Random random) throws RefusedException {
@@ -163,7 +166,7 @@ final class LifecycleSim {
             clientsAct = false;
             for (int i = 0; i < 4; i++) {
                 time.advance(Duration.ofMillis(DAY));
-                // What a walk does lets others go: a marker is one more newer version, and may be alone later.
+                // One walk can make more versions due: a marker is one more newer version, and may be alone later.
                 for (int walk = 0; walk < 4; walk++) {
                     note();
                     leaders.clear();
@@ -415,7 +418,7 @@ final class LifecycleSim {
                     expiration instanceof Expiration.AfterDays && random.nextBoolean());
         }
 
-        // What leaders call
+        // The calls of the leaders
 
         /** Clients act inside each call of a leader; the call or its answer may be lost; what a command has done is checked. */
         private CompletableFuture<Reply> intercept(MetadataCall call, Supplier<CompletableFuture<Reply>> proceed) {
@@ -445,7 +448,7 @@ final class LifecycleSim {
             }
         }
 
-        /** What a leader's command has removed or hidden was to go, and still was what it had been. */
+        /** Every version that a leader's command has removed or hidden was due and unchanged. */
         private void check(List<ObjectVersion> before, List<Upload> uploadsBefore) throws RefusedException {
             Map<Long, ObjectVersion> after = new HashMap<>();
             versions().forEach(version -> after.put(version.version().sequence(), version));

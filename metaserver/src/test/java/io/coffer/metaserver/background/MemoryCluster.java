@@ -59,7 +59,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** What background work sees of a cluster: the metadata in memory, and disks that only remember which chunks they have. */
+/** A cluster for background work: the metadata in memory, and disks that only remember which chunks they have. */
 public final class MemoryCluster implements ChunkStores, AutoCloseable {
     final MemoryMetadata metadata;
     final Groups groups;

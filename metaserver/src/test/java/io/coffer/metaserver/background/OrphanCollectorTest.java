@@ -401,7 +401,7 @@ final class OrphanCollectorTest {
         assertThat(on(SECOND)).hasSize(1);
     }
 
-    // What an operator has to be asked
+    // Deletions that need an operator's consent
 
     @Test
     void moreThanBrokenUploadsLeaveWaitsForAnOperatorsWordWhichIsForOnce() throws Exception {
@@ -470,7 +470,7 @@ final class OrphanCollectorTest {
         time.advance(Duration.ofHours(30));
         loseMetadata();
         cluster.found();
-        // What the store took since is most of it, so the older chunks alone wouldn't be too many.
+        // Most chunks are newer, so the older ones alone would not be too many.
         committed(100);
         ExtentId orphan = orphan();
         time.advance(Duration.ofHours(30));

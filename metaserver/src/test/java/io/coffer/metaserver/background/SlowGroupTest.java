@@ -135,7 +135,7 @@ final class SlowGroupTest {
 
         @Override
         public void transfer(GroupId group, NodeId to) {
-            // Who leads doesn't matter here.
+            // The leader does not matter here.
         }
     }
 

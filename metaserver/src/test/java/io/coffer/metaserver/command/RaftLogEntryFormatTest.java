@@ -206,7 +206,7 @@ class RaftLogEntryFormatTest {
         assertThat(HEX.formatHex(CommandBatchCodec.encode(batch).array())).isEqualTo(golden);
         assertThat(CommandBatchCodec.decode(ByteBuffer.wrap(HEX.parseHex(golden))))
                 .isEqualTo(batch);
-        // Of a release that doesn't know of it.
+        // An entry from a release that lacks the field.
         assertThat(CommandBatchCodec.decode(ByteBuffer.wrap(HEX.parseHex("0801")))
                         .changes())
                 .isEqualTo(ChangesHash.NONE);

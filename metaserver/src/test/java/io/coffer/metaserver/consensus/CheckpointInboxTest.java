@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What Ratis does between {@code expect} and {@code stored} is done by {@link #ratisStores}. */
+/** {@link #ratisStores} stands in for Ratis between {@code expect} and {@code stored}. */
 final class CheckpointInboxTest {
     private static final long COMMITTED = 100;
 

@@ -56,7 +56,7 @@ final class CopySetTest {
 
     private final Map<String, FaultyFileSystem> directories = new TreeMap<>();
 
-    /** What became of a directory. */
+    /** The way in which a directory is lost. */
     private enum Loss {
         REMOVED,
         EMPTIED,
@@ -274,7 +274,7 @@ final class CopySetTest {
         }
     }
 
-    /** What still hangs at the old disk would go on in files of the same names on the new one. */
+    /** A hung operation on the old disk would continue in files of the same names on the new one. */
     @Test
     void aNewDiskIsFilledOnceTheOldOneHasAnswered() throws Exception {
         CountDownLatch reached = new CountDownLatch(1);

@@ -38,7 +38,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** What the tests of this package say to groups. */
+/** The settings and commands that the tests of this package use for groups. */
 final class Groups {
     static final ClusterId CLUSTER = ClusterId.parse("6f1c3a52-0d7e-4a8b-9c11-2f5d8e7a9b00");
     static final NodeId SELF = NodeId.parse("11111111-2222-3333-4444-555555555555");

@@ -17,7 +17,7 @@ import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogFormat;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 
-/** What is sure behind an opening. {@link RaftNodeTest} has torn and damaged logs. */
+/** Tests that a log is durable once it has been opened. {@link RaftNodeTest} has torn and damaged logs. */
 final class LogTailTest {
     private static final String SEGMENT = "log_inprogress_0";
     private static final int SECTOR_BYTES = 512;

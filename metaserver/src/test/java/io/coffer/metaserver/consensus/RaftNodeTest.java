@@ -284,7 +284,7 @@ final class RaftNodeTest {
             }
         });
         await().atMost(PATIENCE).until(() -> !group.leads());
-        // What closes waits for what applies.
+        // Closing waits for the apply in progress.
         assertThatThrownBy(() -> closed.get(1, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
         for (Path mark : slow) {
             Files.delete(mark);

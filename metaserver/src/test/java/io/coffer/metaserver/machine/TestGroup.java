@@ -386,7 +386,7 @@ public final class TestGroup implements AutoCloseable {
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    /** What is refused, and why. */
+    /** A call that is expected to be refused. */
     public interface Attempt {
         void run() throws RefusedException;
     }

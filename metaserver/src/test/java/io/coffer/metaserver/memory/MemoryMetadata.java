@@ -65,7 +65,7 @@ public final class MemoryMetadata implements MetadataClient, AutoCloseable {
         this.clock = clock;
     }
 
-    // What the code under test calls
+    // Called by the code under test
 
     @Override
     public <R extends Reply> CompletableFuture<R> submit(GroupId group, RequestId request, Command<R> command) {
@@ -261,7 +261,7 @@ public final class MemoryMetadata implements MetadataClient, AutoCloseable {
         return Optional.ofNullable(group(GroupId.SYSTEM).row(ClusterRows.DOCUMENTS, ClusterRows.document(name)));
     }
 
-    /** What a partition's group knows of it; empty if it was never opened. */
+    /** The partition's row in its group; empty if it was never opened. */
     public synchronized Optional<StoredPartition> partition(Partition partition) {
         return Optional.ofNullable(group(partition.group()).row(BucketRows.PARTITIONS, Keys.partition(partition.id())));
     }

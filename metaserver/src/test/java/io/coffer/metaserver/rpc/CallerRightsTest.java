@@ -72,7 +72,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What each role gets through with, over TLS on the loopback, to services that answer everything. */
+/** Tests which calls each role may make, over TLS on the loopback, to services that answer everything. */
 final class CallerRightsTest {
     private static final Set<Node.Role> ALL = EnumSet.allOf(Node.Role.class);
     private static final Set<Node.Role> METASERVER = Set.of(Node.Role.METASERVER);

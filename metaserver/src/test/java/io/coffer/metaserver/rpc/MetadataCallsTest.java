@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What counts as memory that calls take. */
+/** Tests the accounting of the memory that calls take. */
 final class MetadataCallsTest {
     private static final int ANSWER_BYTES = 1 << 20;
 

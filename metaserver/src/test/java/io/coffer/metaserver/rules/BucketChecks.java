@@ -146,7 +146,7 @@ final class BucketChecks {
     }
 
     /**
-     * What nothing refers to is on the queue, and nothing else. Forgets it all.
+     * Checks that exactly the unreferenced extents are on the queue, and then forgets them all.
      *
      * @param committed every extent that was ever committed and not forgotten
      */

@@ -569,7 +569,7 @@ class BucketGroupRulesSeededTest {
         };
     }
 
-    /** Of about {@code size} bytes; none is an inline or empty one. */
+    /** A payload of about {@code size} bytes; a size of 0 gives an inline or empty one. */
     private Payload payload(List<Piece> content, long size) {
         if (size == 0) {
             String text = "x".repeat(random.nextInt(3)) + (random.nextBoolean() ? "y" : "");

@@ -163,7 +163,7 @@ class LockedVersionsSeededTest {
                 }
             } else if (answer instanceof PurgedReply reply) {
                 purged = reply.last();
-                // What is locked stays in a bucket that is there again.
+                // Locked versions stay, and their bucket is reopened.
                 group.tell(new PartitionCommand.ReopenPartition(BUCKET, PARTITION.partition()));
             }
         } catch (RefusedException e) {
@@ -182,7 +182,7 @@ class LockedVersionsSeededTest {
         }
     }
 
-    // What is locked
+    // Locking versions
 
     private void lockAnother() throws RefusedException {
         group.pass(DAY); // The claim of a rename would refuse the write.
@@ -512,7 +512,7 @@ class LockedVersionsSeededTest {
         if (kept == null) {
             return new ObjectCommand.ChangeVersion(PARTITION, key(), VersionSelector.LATEST, change(false));
         }
-        // Who may take back a hold does so: it is no attack on what only the hold protects.
+        // A permitted release of a hold is no attack on a version that only the hold protects.
         boolean mayLift = kept.lock().mode() == RetentionMode.COMPLIANCE;
         return new ObjectCommand.ChangeVersion(PARTITION, kept.key(), kept.version(), change(mayLift));
     }

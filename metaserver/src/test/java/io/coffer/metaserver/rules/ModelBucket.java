@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** What a bucket should be, as simply as it can be said: a sorted map of lists of versions, newest first. */
+/** The simplest model of a bucket: a sorted map of lists of versions, newest first. */
 @NullMarked
 final class ModelBucket {
     final TreeMap<String, List<Version>> keys = new TreeMap<>(KeyOrder::compare);

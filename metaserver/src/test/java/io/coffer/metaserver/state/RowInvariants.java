@@ -38,7 +38,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
 
-/** What holds between the rows of a bucket group after every command. */
+/** The invariants among the rows of a bucket group, which hold after every command. */
 @NullMarked
 public final class RowInvariants {
     private final Reader reader;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is remembered of partitions is never of another moment than the rows that are read beside it. */
+/** The cached partitions always belong to the same moment as the rows that are read with them. */
 @NullMarked
 class KnownPartitionsTest {
     private static final PartitionId ID = new PartitionId(7);

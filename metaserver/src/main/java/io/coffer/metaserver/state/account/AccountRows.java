@@ -105,7 +105,7 @@ public final class AccountRows {
         return Keys.utf8("u" + tenant + "/" + name);
     }
 
-    /** What the rows begin with that index an account's entities by name. */
+    /** The key prefix of the rows that index an account's entities by name. */
     public static String entityNames(AccountId account) {
         return "m" + account.value();
     }

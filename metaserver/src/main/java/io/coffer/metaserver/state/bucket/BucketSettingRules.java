@@ -18,7 +18,8 @@ import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.Transaction;
 
 /**
- * What is set of a bucket. Every change makes a new revision of it. Invariant: a bucket whose versions can be locked keeps them all.
+ * The rules for a bucket's settings. Every change makes a new revision of it. Invariant: a bucket whose versions can be
+ * locked keeps them all.
  */
 final class BucketSettingRules {
     private BucketSettingRules() {}
@@ -88,7 +89,7 @@ final class BucketSettingRules {
                 : put(tx, stored, settings.withApplied(applied));
     }
 
-    /** Of a bucket that is being deleted for good. */
+    /** Deletes all documents of a bucket that is being deleted permanently. */
     static void deleteAll(Transaction tx, Bucket bucket) {
         bucket.settings()
                 .documents()

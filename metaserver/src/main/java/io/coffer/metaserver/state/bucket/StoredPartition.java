@@ -10,7 +10,7 @@ import io.coffer.proto.metadata.RowMessages;
  * A partition that this group serves, or served.
  *
  * @param uploadsAfter uploads with a lower sequence were aborted when the partition was closed
- * @param settings of the bucket, as far as the partition was told
+ * @param settings the bucket's settings as the partition last received them
  * @param endedPurge the start time of the last purge that has reopened it, or 0
  * @param logged whether it has ever had subscriptions or replicas, without which a write need not look for a change log or a newer version
  * @param gone whether it was cut or belongs to another group. It then counts as closed, and refuses every call with WRONG_PARTITION

@@ -8,7 +8,7 @@ import io.coffer.proto.metadata.RowMessages;
  * The deletion of all that is in a bucket.
  *
  * @param versions that were deleted, delete markers included
- * @param bytes of them
+ * @param bytes the size of the deleted versions
  * @param kept locked versions that were met
  * @param ended whether only locked versions are left
  */

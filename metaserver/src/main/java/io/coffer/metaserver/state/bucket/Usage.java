@@ -15,9 +15,10 @@ import java.util.Objects;
  * @param objects keys whose current version is an object
  * @param versions objects' versions, current ones included, delete markers not
  * @param uploads in progress
- * @param versionBytes of all versions
- * @param uploadBytes of the parts of uploads in progress
- * @param surplusParts of those uploads: the parts beyond the number that their bytes would fill at the least size of a part
+ * @param versionBytes the size of all versions
+ * @param uploadBytes the size of the parts of uploads in progress
+ * @param surplusParts the parts of those uploads beyond the number that their bytes would fill at the least size of a
+ *     part
  */
 public record Usage(
         long objects,

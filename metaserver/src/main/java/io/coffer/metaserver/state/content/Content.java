@@ -4,7 +4,7 @@ import io.coffer.common.id.UploadId;
 import io.coffer.proto.metadata.RowMessages;
 import java.util.List;
 
-/** What a version's bytes consist of. */
+/** The stored structure of a version's bytes. */
 public sealed interface Content {
     Content EMPTY = new Runs(List.of());
 
@@ -29,7 +29,7 @@ public sealed interface Content {
     /**
      * The first bytes of a chain, up to the end of one of its pieces, which counts this.
      *
-     * @param parts of which it was put together, those of assembled objects counted one by one
+     * @param parts the number of its parts, with those of assembled objects counted one by one
      */
     record Chain(long id, long length, int parts) implements Content {
         public Chain {

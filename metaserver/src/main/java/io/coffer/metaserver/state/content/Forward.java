@@ -8,7 +8,7 @@ import io.coffer.proto.metadata.RowMessages;
 /**
  * Leads from a stand-in that was replaced to the coded extent that has its bytes.
  *
- * @param volume of the coded extent
+ * @param volume the volume of the coded extent
  * @param runs how many stored runs still name the stand-in; the row goes with the last
  */
 public record Forward(ExtentId coded, VolumeId volume, long runs) {

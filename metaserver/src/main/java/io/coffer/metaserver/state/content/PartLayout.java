@@ -11,7 +11,7 @@ import java.util.Optional;
 public final class PartLayout {
     private final List<Group> groups;
 
-    /** Of each group: the offset of its first byte, and the position of its first part. */
+    /** For each group, the offset of its first byte and the position of its first part. */
     private final long[] offsets;
 
     private final int[] positions;

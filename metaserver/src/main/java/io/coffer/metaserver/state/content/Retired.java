@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a removed version or replaced part consisted of. It is kept until no reader can be on it any more, then released.
+ * The content of a removed version or a replaced part. It is kept until no reader can be on it any more, then released.
  *
  * @param bucket null for a part
  * @param key empty for a part

@@ -6,7 +6,7 @@ import io.coffer.proto.metadata.RowMessages;
 /**
  * A piece of a chain.
  *
- * @param offset of its first byte in the chain
+ * @param offset the position of the piece's first byte in the chain
  * @param content runs or an assembly, of at least one byte
  * @param references versions that end with it, removed ones that readers may still use included
  */

@@ -87,7 +87,7 @@ public final class TierRows {
         }
     }
 
-    /** @param limit of the extents that are read */
+    /** @param limit the most extents to read */
     public static TierExtents extents(Reader reader, TierQuery.ListTierExtents q, int limit) {
         List<TierExtents.Extent> found = new ArrayList<>();
         byte[] from = q.after() == null ? new byte[0] : Keys.after(ContentRows.extent(q.after()));

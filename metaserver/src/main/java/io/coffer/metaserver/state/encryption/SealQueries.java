@@ -45,7 +45,7 @@ public final class SealQueries {
         this.query = query;
     }
 
-    /** @param estimate of all rows that may have seals */
+    /** @param estimate the estimated number of all rows that may have seals */
     public static Reply find(Reader reader, FindSeals q, long estimate) throws RefusedException {
         if (q.limit() < 1 || q.limit() > Query.MAX_PAGE || q.below() < 1) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, q.limit() + " rows below version " + q.below());

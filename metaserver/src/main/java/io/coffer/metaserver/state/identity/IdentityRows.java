@@ -28,7 +28,9 @@ public final class IdentityRows {
         return Keys.utf8("e" + id);
     }
 
-    /** What the index rows of a list begin with: of all entities of a kind, or of those that link to a group or policy. */
+    /**
+     * The key prefix of a list's index rows: either all entities of a kind, or those that link to a group or policy.
+     */
     static String list(AccountId account, EntityKind kind, String linkedTo) {
         return linkedTo.isEmpty()
                 ? AccountRows.entityNames(account) + kind.idPrefix()

@@ -15,7 +15,7 @@ final class ObjectCursor implements LineCursor<ObjectVersion> {
     private final BucketId bucket;
     private final Rows<StoredVersion> rows;
 
-    /** Of the row the cursor stands on; made once. */
+    /** The key of the current row; computed once. */
     private byte[] key;
 
     /**

@@ -19,7 +19,7 @@ final class VersionCursor implements LineCursor<ObjectVersion> {
     private final Rows<StoredVersion> objects;
     private final Rows<StoredVersion> others;
 
-    /** Of the rows the cursors stand on, or stopped at; null at their ends. */
+    /** The keys of the rows at which the cursors stand or have stopped; null at their ends. */
     private byte @Nullable [] objectKey;
 
     private byte @Nullable [] otherKey;
@@ -30,7 +30,7 @@ final class VersionCursor implements LineCursor<ObjectVersion> {
     private long newest;
 
     /**
-     * What it walks over.
+     * The scans that the cursor merges.
      *
      * @param attributes whether lines have all of them, not the storage class alone
      * @param steps after which it stops; null for never
@@ -77,8 +77,8 @@ final class VersionCursor implements LineCursor<ObjectVersion> {
     }
 
     /**
-     * From behind a version of a key, if the range begins no later; if that was the null version and is gone, from the key. Of what is
-     * before that nothing is looked at.
+     * From behind a version of a key, if the range begins no later; if that was the null version and is gone, from the
+     * key. No earlier row is read.
      */
     static VersionCursor behind(Scans scans, byte[] key, VersionSelector version) {
         KeyRange range = scans.range();
@@ -115,7 +115,7 @@ final class VersionCursor implements LineCursor<ObjectVersion> {
         return field;
     }
 
-    /** Of the version to continue behind: larger than any when it is unknown. */
+    /** The sequence of the version after which to continue; larger than any if it is unknown. */
     private static long sequence(VersionReader versions, @Nullable StoredVersion current, VersionSelector version) {
         return switch (version) {
             case VersionSelector.Exact(var id) -> id.sequence();
@@ -156,7 +156,7 @@ final class VersionCursor implements LineCursor<ObjectVersion> {
         return (objectKey != null || otherKey != null) && !isStopped();
     }
 
-    /** What the one that stopped would have found may come before what the other one stands on. */
+    /** Whether a scan has stopped early; its next row may precede the current row of the other scan. */
     private boolean isStopped() {
         return (atObject() ? objects : others).stoppedAt() != null;
     }

@@ -52,7 +52,7 @@ final class AppendRules {
         if (c.offset() >= 0 && c.offset() != size) {
             throw new RefusedException(Refusal.WRONG_OFFSET, Long.toString(size));
         }
-        // Of a payload of its own a command never makes anything but runs.
+        // A command's own payload always becomes runs.
         Content.Runs added = (Content.Runs) contents.take(scope, c.payload(), c.size(), false);
         Revisits.noteWrite(scope, c.partition(), c.key(), c.payload());
         StoredVersion version =

@@ -43,7 +43,7 @@ import java.util.List;
  * A run that names a replaced, temporarily replicated extent is counted by the coded extent.
  */
 public final class ContentRules {
-    /** To tell what has too many runs from what has as many as may be. */
+    /** Reads one run beyond the limit, to detect content that exceeds it. */
     private static final ContentReader.Bounds ONE_TOO_MANY =
             new ContentReader.Bounds(StateLimits.MAX_RUNS + 1, Long.MAX_VALUE);
 
@@ -80,7 +80,7 @@ public final class ContentRules {
         return content;
     }
 
-    /** @param size of the bytes themselves: encrypted ones have their tags behind them */
+    /** @param size the size of the plaintext; encrypted bytes are followed by their tags */
     private static Content takeInline(PartitionScope scope, Payload.Inline inline, long size) throws RefusedException {
         ByteBuffer bytes = inline.bytes();
         if (bytes.remaining() > StateLimits.MAX_INLINE_BYTES) {
@@ -161,7 +161,7 @@ public final class ContentRules {
                 : shareRuns(scope, source.sharedContent(), shared.offset(), shared.length());
     }
 
-    /** All of it once more. */
+    /** Adds a reference to the whole content. */
     public static Content share(PartitionScope scope, Content content) throws RefusedException {
         switch (content) {
             case Content.Assembly assembly -> countAssembly(scope.tx(), assembly.upload(), 1);
@@ -210,7 +210,7 @@ public final class ContentRules {
         return extent;
     }
 
-    /** Moves an assembly's references; returns how many are left. */
+    /** Changes an assembly's reference count, and returns the new count. */
     public static long countAssembly(Transaction tx, UploadId upload, int change) {
         StoredAssembly assembly = ContentReader.assembly(tx, upload);
         long references = assembly.references() + change;
@@ -288,7 +288,7 @@ public final class ContentRules {
     }
 
     /**
-     * Releases runs for good: extents that nothing else lies in go onto the queue, to be deleted now.
+     * Releases runs permanently. Extents without other references are queued for immediate deletion.
      *
      * @param haveMoved whether the runs have moved to other copies of their bytes
      */

@@ -51,7 +51,7 @@ public final class KeyVersions {
         return reader.current();
     }
 
-    /** The newest version, be it a delete marker. */
+    /** The newest version, even if it is a delete marker. */
     @Nullable
     StoredVersion newest() {
         StoredVersion current = current();
@@ -226,7 +226,7 @@ public final class KeyVersions {
 
     /** The same for a change that clients do not see. */
     void store(StoredVersion after) {
-        if (isLockedAnew(after)) {
+        if (isNewlyLocked(after)) {
             // Even bytes in the cluster may be on their way to a tier, with the former lock.
             LockQueue.add(tx, scope.stamp(), scope.bucket(), key);
             Revisits.noteVersion(scope, key, after.attributes());
@@ -239,7 +239,7 @@ public final class KeyVersions {
         }
     }
 
-    private boolean isLockedAnew(StoredVersion after) {
+    private boolean isNewlyLocked(StoredVersion after) {
         if (!isLockedAmongClasses(after)) {
             return false;
         }
@@ -265,7 +265,7 @@ public final class KeyVersions {
     /**
      * Removes a version that {@link #find} or {@link #current} returned; the next one takes its place if it was the newest.
      *
-     * @param bypassing whether a retention that may be bypassed is no hindrance
+     * @param bypassing whether to bypass a retention in governance mode
      */
     void remove(StoredVersion version, boolean bypassing) throws RefusedException {
         LockRules.requireUnlocked(scope, version, bypassing);

@@ -43,7 +43,7 @@ public final class ObjectRules {
     public Reply put(Transaction tx, Stamp stamp, PutObject c) throws RefusedException {
         PartitionScope scope = PartitionScope.enter(tx, stamp, c.partition(), c.key());
         KeyVersions versions = admit(scope, c);
-        // The source may be what is replaced: it is referenced before that is given up.
+        // The source may be the replaced version, so its content is referenced before that version releases it.
         Content content = contents.take(scope, c.payload(), c.size(), true);
         Revisits.noteWrite(scope, c.partition(), c.key(), c.payload());
         int parts = content instanceof Content.Assembly && c.payload() instanceof Payload.Shared shared

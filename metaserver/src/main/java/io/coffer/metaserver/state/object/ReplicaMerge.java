@@ -109,7 +109,7 @@ final class ReplicaMerge {
         return own.withRetention(covers || (newer && !binds) ? given.mode() : own.mode(), until, hold);
     }
 
-    /** Of two changes with the same stamp, the longer hold wins at both sites. */
+    /** If two changes have the same stamp, the longer hold wins at both sites. */
     private static boolean isLater(EventHold hold, @Nullable EventHold other) {
         return other == null || LATER.compare(hold, other) > 0;
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The stored reply to a request that its client may repeat.
  *
- * @param fingerprint of the request's parameters
+ * @param fingerprint the hash of the request's parameters
  * @param source the version that a rename between partitions has to delete; null for any other rename
  */
 public record StoredToken(

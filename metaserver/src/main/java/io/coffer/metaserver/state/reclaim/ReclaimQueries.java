@@ -23,7 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What background jobs ask. */
+/** Answers the queries of the background jobs that reclaim space. */
 public final class ReclaimQueries {
     private ReclaimQueries() {}
 
@@ -78,7 +78,7 @@ public final class ReclaimQueries {
         return new ReclaimReply(ReclaimQueue.extents(reader, q.fromMillis(), q.nowMillis(), q.limit()));
     }
 
-    /** @param limit of the extents that are read */
+    /** @param limit the most extents to read */
     static UsedVolumesReply usedVolumes(Reader reader, ReclaimQuery.FindUsedVolumes q, int limit) {
         Set<VolumeId> sought = new HashSet<>(q.volumes());
         List<VolumeId> used = new ArrayList<>();

@@ -108,7 +108,7 @@ public final class ReclaimRules {
         return new ReleasedReply(round.released, more);
     }
 
-    /** What one command may do. */
+    /** The work of one command, within its budget. */
     private final class Round {
         private final Transaction tx;
         private final Stamp stamp;
@@ -187,7 +187,7 @@ public final class ReclaimRules {
             return true;
         }
 
-        /** What can't be done now is left to a task of its own: the piece by which this one is named is gone. */
+        /** Work beyond the budget is queued as a new task, because the piece that names this task is gone. */
         private boolean releaseEnd(long chain, long end) {
             long last = end;
             StoredPiece piece = ChainRules.unused(tx, chain, last);

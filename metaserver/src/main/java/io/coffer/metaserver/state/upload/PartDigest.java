@@ -21,7 +21,10 @@ final class PartDigest {
     private final StoredChecksum.Type type;
     private final @Nullable Checksummer composite;
 
-    /** Of the parts so far; null before the first, and from the first part without a checksum on. */
+    /**
+     * The full-object checksum of the parts so far; null before the first, and from the first part without a checksum
+     * on.
+     */
     private byte @Nullable [] full;
 
     /** For the length of the last part: as a rule, all but the very last have one length. */

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sequence when it was created, on the group's clock
  * @param owner whose the object will be
- * @param initiator who began it
+ * @param initiator the account that began the upload
  * @param parts how many it has
- * @param bytes of them
+ * @param bytes the size of its parts
  * @param replacesObject whether its key had an object when it was created; always false before {@link #replacesObjectSince}
  * @param surplusParts its share of the partition's counter. It is 0 while all parts but one have the least size of a part
  */

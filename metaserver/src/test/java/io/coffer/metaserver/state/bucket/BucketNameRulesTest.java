@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What only the rules can be shown to do: the others are tried through gateways, in {@code TenantNamesIT}. */
+/** Tests the cases that only direct commands can reach; {@code TenantNamesIT} tests the others through gateways. */
 final class BucketNameRulesTest {
     private static final AccountId ANN = new AccountId("000000000001");
 

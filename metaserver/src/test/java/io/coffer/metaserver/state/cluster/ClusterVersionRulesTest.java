@@ -38,7 +38,7 @@ class ClusterVersionRulesTest {
         }
     }
 
-    /** What comes behind it in the log may mean anything. */
+    /** Later entries in the log could mean anything. */
     @Test
     void aGroupStopsBeforeAVersionThatTheProgramDoesNotKnow() throws Exception {
         try (TestGroup group = TestGroup.bucket(directory)) {

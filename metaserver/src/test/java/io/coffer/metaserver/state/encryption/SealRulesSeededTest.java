@@ -272,7 +272,7 @@ class SealRulesSeededTest {
                 versioning());
     }
 
-    /** Of an upload that is there, or a new one. */
+    /** A part for an existing upload or a new one. */
     private UploadCommand.PutPart part(int version) throws RefusedException {
         if (uploads.isEmpty() || random.nextInt(3) == 0) {
             UploadId upload = group.upload();

@@ -235,7 +235,7 @@ class SealRulesTest {
                         .replaced();
             }
         }
-        assertThat(replaced).isEqualTo(7); // of appended the first piece is a version too
+        assertThat(replaced).isEqualTo(7); // the first piece of the appended object is a version too
         assertThat(findAll(2)).isEmpty();
         group.tell(new UploadCommand.CompleteUpload(
                 PARTITION,
@@ -354,7 +354,7 @@ class SealRulesTest {
                 WriteCondition.NONE,
                 Versioning.ENABLED));
         assertThat(fence(2)).isEqualTo(10);
-        // Of the later version only.
+        // This row has a seal of the later version only.
         put("other", seal(KEY, 2, 0));
         assertThat(fence(2)).isEqualTo(10);
     }

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** What listings show, by the rules of S3, from plain sorted collections. */
+/** Computes listings by the rules of S3 from plain sorted collections. */
 @NullMarked
 final class ListingModel {
     private final TreeMap<String, List<Version>> versions = new TreeMap<>(KeyOrder::compare);
@@ -24,10 +24,10 @@ final class ListingModel {
     record Line(String key, String rank, String text) {}
 
     /**
-     * What is asked.
+     * A listing request.
      *
-     * @param start of the partition
-     * @param end of the partition; empty for none
+     * @param start the partition's first key
+     * @param end the partition's end; empty for none
      * @param afterRank with {@code after}: continue behind this line of that key
      */
     record Ask(
@@ -130,7 +130,7 @@ final class ListingModel {
         return "%020d".formatted(Long.MAX_VALUE - id.sequence());
     }
 
-    /** Of the version that has, or had, this rank. */
+    /** The id of the version that has, or had, this rank. */
     static VersionId versionOf(String rank) {
         return new VersionId(Long.MAX_VALUE - Long.parseLong(rank));
     }

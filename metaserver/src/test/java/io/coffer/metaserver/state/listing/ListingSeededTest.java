@@ -71,7 +71,7 @@ class ListingSeededTest {
     /** Where a listing continues behind a null version that is gone: at its key. */
     private static final String GONE_NULL = "";
 
-    /** Of all keys, and of those before and behind a split. */
+    /** A partition of all keys, and partitions of the keys before and after a split. */
     private final List<Part> parts =
             List.of(new Part(3, "", ""), new Part(4, "", SPLIT), new Part(5, SPLIT, ""), new Part(6, "a\0", "😀"));
 
@@ -262,7 +262,7 @@ class ListingSeededTest {
         Answer ask(Ask ask) throws RefusedException;
     }
 
-    /** What one answer has of a page. */
+    /** The part of a page that one reply holds. */
     private record Answered<T>(List<Entry<T>> entries, boolean truncated, ByteBuffer resume) {}
 
     private interface InParts<T> {

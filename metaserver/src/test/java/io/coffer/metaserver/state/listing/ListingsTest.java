@@ -41,7 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the random pages of {@link ListingSeededTest} don't reach. */
+/** Tests the cases that the random pages of {@link ListingSeededTest} do not reach. */
 class ListingsTest {
     private static final PartitionRef PARTITION = TestGroup.PARTITION;
     private static final PartitionRef MIDDLE = new PartitionRef(TestGroup.BUCKET, new PartitionId(4), 2);

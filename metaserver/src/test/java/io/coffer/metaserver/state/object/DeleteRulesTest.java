@@ -211,7 +211,7 @@ class DeleteRulesTest {
                 .isEqualTo(refusal);
     }
 
-    // What was decided about a version while it was the newest, or wasn't
+    // Deletes that depend on whether the version is the newest
 
     private @Nullable Refusal refused(DeleteTarget target) {
         return TestGroup.refusal(() ->

@@ -79,7 +79,7 @@ class LockRulesTest {
                         ObjectAttributes.EMPTY.withLock(lock),
                         new Payload.Inline(ByteBuffer.wrap(new byte[1])),
                         WriteCondition.NONE,
-                        // What a gateway that has heard of nothing believes.
+                        // The versioning as a gateway with a stale view sends it.
                         Versioning.UNVERSIONED))
                 .version();
     }

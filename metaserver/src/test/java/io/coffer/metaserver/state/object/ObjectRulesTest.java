@@ -183,7 +183,7 @@ class ObjectRulesTest {
         assertThat(group.usage()).isEqualTo(new UsageReply(1, 2, 0, 0, 7));
     }
 
-    // What is refused
+    // Refusals
 
     @Test
     void whatTheGatewaySaysMustHoldTogether() {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class PartDigestTest {
-    /** Of equal lengths and of others, in turn. */
+    /** Runs of equal lengths alternate with other lengths. */
     private static final int[] LENGTHS = {500, 500, 500, 7, 500, 500, 0, 1, 1, 300};
 
     @ParameterizedTest
