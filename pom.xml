@@ -118,7 +118,7 @@
     <!-- In tests only what Error Prone is sure of. -->
     <errorprone.test.flags>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -XepCompilingTestOnlyCode -XepDisableAllWarnings</errorprone.test.flags>
 
-    <!-- What every JVM of ours gets, in tests as in production (see deploy/src/main/launcher/jvm.options). -->
+    <!-- The flags of all our JVMs, in tests as in production (see deploy/src/main/launcher/jvm.options). -->
     <coffer.jvm.flags>--add-modules=jdk.incubator.vector --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders</coffer.jvm.flags>
     <!-- A JVM that lives for minutes on busy cores gets a simple collector, large pages where they exist, and an optimizer that inlines little. -->
     <!-- The first compiler alone would get a code cache of 48 MB, too little for the two releases that the rolling upgrade loads. -->

@@ -51,7 +51,7 @@ public final class Coffer implements Callable<Integer> {
             RestoreCommand.class,
             BenchCommand.class);
 
-    /** What commands say that only have commands. */
+    /** The error of a command that needs a subcommand and got none. */
     private static final String MISSING_COMMAND = "Missing required command";
 
     @Spec

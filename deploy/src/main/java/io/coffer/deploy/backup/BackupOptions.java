@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What every command says that opens a place with backups. */
+/** The options of every command that opens a backup location. */
 public final class BackupOptions {
     private static final int MAX_KEY_BYTES = 4096;
     private static final int MAX_BUNDLE_BYTES = 4 << 20;
@@ -27,7 +27,7 @@ public final class BackupOptions {
             Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
     private static final String DEFAULT_REGION = "us-east-1";
 
-    /** What looks like the address of a place, and would otherwise be taken for a directory of that name. */
+    /** Matches URL-like locations, which would otherwise be taken for directory names. */
     private static final Pattern ADDRESS = Pattern.compile("(?i)s3:.*|[a-z][a-z0-9+.-]*://.*");
 
     @Spec(Spec.Target.MIXEE)

@@ -21,14 +21,14 @@ import java.util.List;
  * A place for backups, as an operator names it.
  *
  * @param location an absolute path, or {@code s3://BUCKET/PREFIX}
- * @param key what opens it, in Base64; empty if nothing is encrypted
+ * @param key the encryption key, in Base64; empty if nothing is encrypted
  * @param access to a bucket; {@link Access#NONE} for a directory
  */
 public record BackupPlace(String location, String key, Access access) {
     /**
      * How a bucket is reached.
      *
-     * @param sessionToken of temporary keys; empty for permanent ones
+     * @param sessionToken the token of temporary keys; empty for permanent ones
      * @param authorities certificates in PEM; may be empty
      */
     public record Access(

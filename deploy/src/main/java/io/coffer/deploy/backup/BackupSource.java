@@ -10,9 +10,9 @@ import java.util.SortedMap;
 /**
  * The process whose metadata are backed up.
  *
- * @param release of its program
+ * @param release the release of the process's program
  * @param directories its own, in which no backup may be kept
- * @param belongings what a start needs beside the metadata groups
+ * @param belongings the files that a start needs besides the metadata groups
  */
 public record BackupSource(
         MetaServer meta, MetaServerIdentity identity, String release, List<String> directories, Belongings belongings) {

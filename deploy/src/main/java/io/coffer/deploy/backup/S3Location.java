@@ -9,8 +9,8 @@ import java.net.URI;
  * Where in the world of S3 backups are, and who may go there.
  *
  * @param endpoint such as {@code https://s3.example.com}; the bucket follows in the path
- * @param sessionToken of temporary keys; empty for permanent ones
- * @param prefix of all keys, without a slash at its ends; may be empty
+ * @param sessionToken the token of temporary keys; empty for permanent ones
+ * @param prefix the prefix of all keys, without a leading or trailing slash; may be empty
  * @param trust the certificate authorities for HTTPS
  */
 public record S3Location(

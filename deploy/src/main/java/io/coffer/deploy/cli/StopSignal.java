@@ -8,9 +8,9 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server does when it is told to stop by SIGTERM or SIGINT: it finishes what is in flight and ends with the exit code for that. While
- * it is still starting it ends at once with the same code, because whoever looks after services takes any other one for a failure. Closed
- * when the command ends by itself, whose own exit code counts then. Thread-safe.
+ * Stops a server on SIGTERM or SIGINT: it finishes the work in flight and ends with the exit code for a clean stop. A
+ * server that is still starting ends at once with the same code, because service managers take any other for a failure.
+ * Closed when the command ends by itself, whose own exit code then applies. Thread-safe.
  */
 public final class StopSignal implements AutoCloseable {
     private static final int FAILED = 1;

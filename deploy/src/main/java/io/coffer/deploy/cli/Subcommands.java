@@ -12,7 +12,7 @@ public final class Subcommands {
     /**
      * Gives a command the subcommand that the words call. If they call none, it gets all, for its help and its suggestions.
      *
-     * @param words what follows the command's own name
+     * @param words the arguments after the command's own name
      */
     public static CommandLine add(CommandLine command, List<Class<?>> subcommands, List<String> words) {
         String called = called(command, words);

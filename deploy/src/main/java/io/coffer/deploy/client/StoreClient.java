@@ -83,7 +83,7 @@ public final class StoreClient implements AutoCloseable {
         }
     }
 
-    /** @param code of the error; empty for a success */
+    /** @param code the error code; empty for a success */
     @SuppressWarnings("ArrayRecordComponent") // Answers are never compared.
     public record Answer(int status, byte[] body, String code, String message) {
         public boolean isOk() {

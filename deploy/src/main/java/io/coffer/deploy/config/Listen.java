@@ -18,7 +18,7 @@ public record Listen(HostPort address, String advertise) {
         }
     }
 
-    /** What the others connect to. */
+    /** The address to which other nodes connect. */
     public HostPort reachedAt() throws UnknownHostException {
         if (!advertise.isEmpty()) {
             return new HostPort(advertise, address.port());

@@ -45,7 +45,7 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
     private static final String ANY = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
     private static final Pattern FORM = Pattern.compile("access-key: (\\S+)\\s+secret-key: (\\S+)\\s*");
 
-    /** What an access key may be, so that it fits into every place a signature puts it. */
+    /** A valid access key, which fits everywhere that a signature puts it. */
     private static final Pattern ACCESS_FORM = Pattern.compile("[A-Za-z0-9_.@+-]{3,128}");
 
     private static final int MIN_SECRET_LENGTH = 8;
@@ -224,7 +224,7 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
      * The three lines that somebody sees first who starts Coffer for the first time. Scripts read the keys out of them.
      *
      * @param kept the file that has the pair
-     * @param next what to try next
+     * @param next a command to try next
      */
     public List<String> introduction(File kept, String next) {
         return List.of(

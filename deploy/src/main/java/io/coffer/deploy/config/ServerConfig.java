@@ -527,7 +527,7 @@ public record ServerConfig(
             skipEntries.forEach(SkippedEntry::parse);
         }
 
-        /** What a metaserver is to do about it. */
+        /** The metaserver's Raft settings, with the entries to skip. */
         public RaftSettings raft() {
             return RaftSettings.DEFAULTS.skipping(
                     skipEntries.stream().map(SkippedEntry::parse).toList());

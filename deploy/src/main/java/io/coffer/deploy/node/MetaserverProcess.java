@@ -231,7 +231,7 @@ public final class MetaserverProcess implements RoleProcess {
         }
     }
 
-    /** What this server has stored of the certificate authority, without asking the others: none of them may be there yet. */
+    /** Reads the certificate authority from this server's own state, because no other server may be running yet. */
     private static Optional<CertificateAuthority> storedAuthority(MetaServer meta, ClusterKey key, SecureRandom random)
             throws StartException {
         try {

@@ -23,7 +23,7 @@ final class Presence {
     /** The revision of the map that was checked last. Used by the job's thread. */
     private long checked;
 
-    /** What the process did at its start. */
+    /** Repeats the registration that the process made at its start. */
     @FunctionalInterface
     interface Registering {
         void run() throws StartException, InterruptedException;

@@ -48,7 +48,7 @@ final class Registration {
                 if (e.getCause() instanceof RefusedException refused && refused.refusal() != Refusal.REQUEST_TOO_OLD) {
                     throw new StartException("the cluster refuses this process: " + refused.getMessage(), refused);
                 }
-                // What was too old for the groups' time tells that time with its refusal.
+                // A refusal as too old carries the groups' time, so the next attempt has it.
                 return Optional.empty();
             } catch (TimeoutException e) {
                 return Optional.empty();

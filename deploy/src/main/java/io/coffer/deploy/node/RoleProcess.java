@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** A process that runs one role in a cluster. */
 public interface RoleProcess extends AutoCloseable {
-    /** What it says behind {@code ready:} when it can serve. */
+    /** The text that follows {@code ready:} once the process can serve. */
     String endpoints();
 
     /** The address of its web console, if it has one. */

@@ -17,7 +17,7 @@ public final class TraceSender implements AutoCloseable {
     /**
      * Traces from here on, or does nothing.
      *
-     * @param service what kind of process this is
+     * @param service the kind of this process
      * @param instance which one
      */
     public static TraceSender start(ServerConfig.Tracing config, String service, String instance) {

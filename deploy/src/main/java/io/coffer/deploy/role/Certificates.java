@@ -29,8 +29,8 @@ final class Certificates implements TlsSource {
 
     /**
      * @param keys where a self-made certificate is kept
-     * @param ownHosts what the process listens on
-     * @param hostNames of the store, which a self-made certificate is for as well
+     * @param ownHosts the hosts on which the process listens
+     * @param hostNames the store's host names, which a self-made certificate also covers
      */
     Certificates(ServerConfig.Tls tls, FileSystem keys, List<String> ownHosts, List<String> hostNames) {
         this.tls = tls;

@@ -55,7 +55,10 @@ final class SharedFileSystems {
         return RealFileSystem.at(path).device().orElse(path);
     }
 
-    /** The files below a disk's directory. Who asks for their space has opened the disk: it counts from then on, if it was missing before. */
+    /**
+     * The files below a disk's directory. A caller that asks for their space has opened the disk, so a disk that was
+     * missing counts from then on.
+     */
     RealFileSystem at(String path) {
         return RealFileSystem.at(path).sharedBy(() -> users(path));
     }

@@ -313,7 +313,7 @@ final class StoreDirectories {
         }
     }
 
-    /** Who the store is; a new one is decided upon here. The first call that changes anything. */
+    /** Returns the store's identity, and creates one for a new store. The first call that changes anything. */
     StoreDirectory.Identity identity(Supplier<UUID> ids) throws StartException {
         try {
             Optional<StoreDirectory.Identity> known = isNew() ? Optional.empty() : first().identity();

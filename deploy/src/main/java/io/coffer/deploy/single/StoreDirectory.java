@@ -44,7 +44,7 @@ public final class StoreDirectory {
     static final String LOST_AND_FOUND = "lost+found";
     private static final int MAX_STORE_BYTES = 4096;
 
-    /** What {@code mkfs} leaves in a new file system, and what is ours. */
+    /** The entries that a directory may have: those that {@code mkfs} leaves, and our own. */
     private static final Set<String> EXPECTED =
             Set.of(LOST_AND_FOUND, STORE, STORE + FileSystem.TEMPORARY_SUFFIX, FOUNDING, DISK, META, KEYS);
 
@@ -61,9 +61,9 @@ public final class StoreDirectory {
         this.files = files;
     }
 
-    /** Who a store is. */
+    /** The ids of a store's cluster and node. */
     record Identity(ClusterId cluster, NodeId node) {
-        /** @param name of the file, for people */
+        /** @param name the file's name, for messages */
         static Identity of(String name, byte[] content) throws StartException {
             Matcher matcher = FORM.matcher(new String(content, StandardCharsets.UTF_8));
             if (!matcher.matches()) {
@@ -151,7 +151,7 @@ public final class StoreDirectory {
         });
     }
 
-    /** Who the store is; empty where this isn't kept. */
+    /** The store's identity; empty if this directory does not hold it. */
     Optional<Identity> identity() throws StartException {
         return reading(() -> {
             if (!files.exists(STORE)) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What is done about an endpoint that fails now and then. */
+/** Tests the handling of an endpoint that fails intermittently. */
 final class FailingEndpointTest {
     private static final int HANG_UP = -1;
 

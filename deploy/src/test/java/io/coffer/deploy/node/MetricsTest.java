@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the processes of a cluster export, the page that explains it, and the dashboard that shows it. */
+/** Compares the metrics that a cluster's processes export with their manual page and their dashboard. */
 @Tag(Suite.FEATURES)
 @Tag(Suite.CI)
 class MetricsTest {

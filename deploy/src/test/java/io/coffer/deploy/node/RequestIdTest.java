@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /** One request's id in the log lines of everybody who had to do with it. */
 @Tag(Suite.CLUSTER)
 class RequestIdTest {
-    /** What was logged, by whom, for which request. */
+    /** Collects log events with their logger and request id. */
     private static final class Lines extends AppenderBase<ILoggingEvent> {
         private final List<ILoggingEvent> events = new ArrayList<>();
 

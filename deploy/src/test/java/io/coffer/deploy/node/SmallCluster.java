@@ -86,7 +86,7 @@ final class SmallCluster implements AutoCloseable {
         this(directory, tracing, Duration.ZERO);
     }
 
-    /** @param drain of the gateway */
+    /** @param drain the gateway's drain time */
     SmallCluster(Path directory, ServerConfig.Tracing tracing, Duration drain) throws Exception {
         this.directory = directory;
         this.tracing = tracing;
@@ -205,7 +205,7 @@ final class SmallCluster implements AutoCloseable {
         return new ProcessEnvironment(environment, clock, new RemovedNodeExit(removal));
     }
 
-    /** What ends the processes that start from now on, when they are told that they are no nodes any more. */
+    /** Sets the action that ends processes started from now on, once they learn that they were removed. */
     void onRemoval(Runnable end) {
         removal = end;
     }
@@ -274,7 +274,7 @@ final class SmallCluster implements AutoCloseable {
         }
     }
 
-    /** What time it is from now on, also for who signs requests. */
+    /** Sets the clock from now on, also for signing requests. */
     void setClock(WallClock other) {
         clock = other;
     }
@@ -426,7 +426,7 @@ final class SmallCluster implements AutoCloseable {
         processes.pop().close();
     }
 
-    /** What a role's {@code /metrics} says. */
+    /** The text of a role's {@code /metrics}. */
     String metrics(String role) throws IOException, InterruptedException {
         HostPort admin = switch (role) {
             case "metaserver" -> metaserverAdmin;

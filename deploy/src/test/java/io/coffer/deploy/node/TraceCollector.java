@@ -14,7 +14,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
-/** What a collector of traces does with OTLP over HTTP, as far as tests want to know: field numbers are those of opentelemetry-proto. */
+/** A minimal collector of traces for OTLP over HTTP. The field numbers are those of opentelemetry-proto. */
 final class TraceCollector implements AutoCloseable {
     private final HttpServer server;
     private final List<Received> spans = new ArrayList<>();
@@ -22,7 +22,7 @@ final class TraceCollector implements AutoCloseable {
     /**
      * A span.
      *
-     * @param service who sent it
+     * @param service the service that sent it
      * @param parent empty for the first of a trace
      * @param kind 2 server, 3 client
      */

@@ -6,7 +6,7 @@ import io.coffer.deploy.config.StartException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The key that a command signs with. What is not given is empty; only temporary keys have a session token. */
+/** The key that a command signs with. Missing values are empty; only temporary keys have a session token. */
 record AdminCredentials(String accessKey, String secretKey, String sessionToken) {
     static final AdminCredentials NONE = new AdminCredentials("", "", "");
 

@@ -10,13 +10,13 @@ public final class AdminFailure extends Exception {
         this(message, "");
     }
 
-    /** @param code what the admin interface calls the refusal */
+    /** @param code the admin interface's error code */
     AdminFailure(String message, String code) {
         super(message, null, false, false);
         this.code = code;
     }
 
-    /** What the admin interface calls the refusal; empty if it was none of its. */
+    /** The admin interface's error code; empty if the failure did not come from there. */
     public String code() {
         return code;
     }

@@ -44,7 +44,7 @@ final class BackupCommand extends Noun {
     /** Half of the largest request to the admin interface. A system's whole bundle is larger. */
     private static final int MAX_AUTHORITIES = 32 << 10;
 
-    /** Who writes a backup. */
+    /** The option that chooses the node that writes a backup. */
     static final class Writer {
         @Option(
                 names = "--node",

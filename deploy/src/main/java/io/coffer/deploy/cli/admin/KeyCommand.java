@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 /** {@code coffer admin key}. */
 @Command(name = "key", description = "Access keys.", synopsisSubcommandLabel = "COMMAND")
 final class KeyCommand extends Noun {
-    /** What can be said of a key when it is made, and changed later. */
+    /** The options that both create and change a key. */
     static final class Settings {
         @Option(names = "--name", paramLabel = "NAME", description = "A display name.")
         private @Nullable String name;

@@ -27,7 +27,7 @@ final class PlanText {
         return text.toString().stripTrailing();
     }
 
-    /** What the cluster lacks, in one line. */
+    /** Describes in one line why the cluster is too small. */
     static String lacks(JsonNode plan) {
         StringJoiner lacks = new StringJoiner(". ", "the cluster is too small: ", "");
         plan.path("lacks").forEach(lack -> lacks.add(lack.asString("")));

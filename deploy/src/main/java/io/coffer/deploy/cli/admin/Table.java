@@ -86,7 +86,7 @@ public final class Table {
         return text.isEmpty() ? "-" : CONTROL.matcher(text).replaceAll("?");
     }
 
-    /** What a list names: itself, or the nodes that its items are on. */
+    /** Joins a list's items with commas; an item that is an object is shown by its node. */
     private static String names(JsonNode list) {
         StringJoiner names = new StringJoiner(",");
         names.setEmptyValue("-");

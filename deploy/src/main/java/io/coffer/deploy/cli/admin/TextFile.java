@@ -13,7 +13,7 @@ final class TextFile {
     private TextFile() {}
 
     /**
-     * @param name of a file, or {@code -} for standard input
+     * @param name a file name, or {@code -} for standard input
      * @param noun names the content in messages
      */
     static String read(String name, String noun) throws AdminFailure {

@@ -10,7 +10,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What {@code coffer admin usage} makes of the buckets' figures: in an order, by account, with a total. */
+/** Sorts the buckets' figures for {@code coffer admin usage}, groups them by account, and adds a total. */
 final class Usage {
     static final List<String> BUCKET_COLUMNS =
             List.of("bucket", "owner", "objects", "versions", "deleteMarkers", "uploads", "bytes", "protection");

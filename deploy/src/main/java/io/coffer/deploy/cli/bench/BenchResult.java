@@ -6,11 +6,11 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What a run found.
+ * The results of a run.
  *
  * @param seconds from the first operation that counts to the end of the last
- * @param clientCpuSeconds of this process in that time
- * @param serverCpuSeconds of the watched process in that time; negative when none was watched
+ * @param clientCpuSeconds the CPU time of this process during the measurement
+ * @param serverCpuSeconds the CPU time of the watched process during the measurement; negative if none was watched
  */
 record BenchResult(
         Workload workload,

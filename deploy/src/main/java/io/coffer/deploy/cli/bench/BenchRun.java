@@ -59,7 +59,7 @@ final class BenchRun {
         this.left = new AtomicLong(Long.MAX_VALUE);
     }
 
-    /** What one worker does, over and over; returns the bytes it moved, or -1 when nothing is left to do. */
+    /** The operation that a worker repeats; returns the bytes it moved, or -1 when nothing is left to do. */
     private interface Step {
         long run(S3Client client, SplittableRandom random) throws IOException, S3Client.FailedException;
     }

@@ -8,7 +8,7 @@ import java.time.Duration;
  * @param size bytes of an object
  * @param operations at most so many; 0 is no limit
  * @param objects how many keys there are
- * @param prefix of every key
+ * @param prefix the prefix of every key
  * @param verify whether every byte that is read, and every ETag, is checked
  * @param signPayload whether bodies are hashed into the signature
  * @param keepAlive whether connections are used again

@@ -111,7 +111,7 @@ final class BodyPattern {
             return !wrong && offset == length;
         }
 
-        /** Of the write that made this body; -1 if it is too short to tell. */
+        /** The sequence number of the write that made this body; -1 if the body is too short to tell. */
         long sequence() {
             return sequence;
         }

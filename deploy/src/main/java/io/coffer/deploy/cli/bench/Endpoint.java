@@ -20,7 +20,7 @@ record Endpoint(String host, int port, boolean secure) {
         return new Endpoint(uri.getHost(), port, secure);
     }
 
-    /** What goes into the Host header. */
+    /** The value of the Host header. */
     String authority() {
         return port == (secure ? HTTPS_PORT : HTTP_PORT) ? host : host + ":" + port;
     }

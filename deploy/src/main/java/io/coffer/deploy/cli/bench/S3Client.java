@@ -191,7 +191,7 @@ final class S3Client implements Closeable {
                 + (length > 0 || method.startsWith("P") ? "Content-Length: " + length + "\r\n" : "");
     }
 
-    /** Of an object only what an error document would fill. */
+    /** Keeps only the beginning of a body, enough for an error document. */
     private void keep(ByteBuffer bytes) {
         if (textSize < text.length / 16) {
             keepAll(bytes.slice(bytes.position(), Math.min(bytes.remaining(), text.length / 16)));

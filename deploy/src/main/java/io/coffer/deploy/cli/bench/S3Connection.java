@@ -27,7 +27,7 @@ final class S3Connection implements Closeable {
     }
 
     /**
-     * @param length of the body; of a HEAD, what a GET would have
+     * @param length the body's length; for a HEAD, the length that a GET would return
      * @param etag without quotes; empty when there was none
      */
     record Response(int status, long length, String etag) {

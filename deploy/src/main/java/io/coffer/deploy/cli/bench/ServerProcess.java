@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** What a process on this machine uses, as Linux tells it. */
+/** The resource use of a local process, as Linux reports it. */
 record ServerProcess(long pid) {
     private static final long NANOS_PER_TICK = 10_000_000; // USER_HZ is 100 on every Linux that runs Java
     private static final long PAGE_BYTES = 4096;

@@ -4,7 +4,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What one worker did while it was measured. Written by its thread; read by others only after that ended, but for the sums. */
+/**
+ * One worker's counts during the measurement. Written by its thread; others read only the sums until that thread has
+ * ended.
+ */
 final class Tally {
     private final LatencyHistogram latencies = new LatencyHistogram();
     private final Map<String, Long> errors = new TreeMap<>();

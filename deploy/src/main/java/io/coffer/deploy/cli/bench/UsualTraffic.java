@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What servers are asked most often, for the training run of the class cache: PUT, GET, HEAD and DELETE of small and large objects, in every
- * form of signature. The requests are prepared once and sent again and again over one connection, so that the client leaves the processors, and
- * the profiles of the JDK's methods, to the server and its compilers.
+ * The most common requests, for the training run of the class cache: PUT, GET, HEAD and DELETE of small and large
+ * objects, in every form of signature. The requests are prepared once and sent again and again over one connection, so
+ * that the client leaves the processors, and the profiles of the JDK's methods, to the server and its compilers.
  */
 public final class UsualTraffic {
 

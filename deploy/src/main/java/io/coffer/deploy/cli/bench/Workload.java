@@ -1,6 +1,6 @@
 package io.coffer.deploy.cli.bench;
 
-/** What the clients do. */
+/** The kind of requests that the clients send. */
 enum Workload {
     PUT,
     GET,

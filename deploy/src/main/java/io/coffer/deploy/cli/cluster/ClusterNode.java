@@ -14,8 +14,8 @@ import java.util.stream.Stream;
  *
  * @param name and that of its directory
  * @param address where it serves: S3 for a gateway
- * @param peerAddress of a metaserver's Raft groups; empty for the others
- * @param adminAddress of its admin interface, or of its health and metrics
+ * @param peerAddress the address of a metaserver's Raft groups; empty for other roles
+ * @param adminAddress the address of its admin interface, or of its health and metrics
  * @param companions the further roles of a process that {@code coffer node} runs
  */
 record ClusterNode(

@@ -35,7 +35,7 @@ final class LocalCluster implements AutoCloseable {
 
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(1);
 
-    /** What is on a node takes as long to move as it is large. */
+    /** The time to drain a node, which grows with the amount of its data. */
     private static final Duration EMPTY_TIMEOUT = Duration.ofMinutes(30);
 
     private static final int MAX_PORT = 65_535;
@@ -385,8 +385,8 @@ final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Takes a node out of the cluster, for good: what is on it moves to others first. Its directory stays. What was interrupted is finished by the
-     * next call.
+     * Removes a node from the cluster permanently, after moving its data to other nodes. Its directory stays. The next
+     * call finishes an interrupted removal.
      *
      * @return whether it has a directory
      */

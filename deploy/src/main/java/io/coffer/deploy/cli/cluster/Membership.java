@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
 
-/** What the cluster itself has to be told when a node comes or goes: a client of its admin interface. Used by one command. */
+/** Announces added and removed nodes to the cluster through its admin interface. Used by one command. */
 final class Membership implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(500);
 

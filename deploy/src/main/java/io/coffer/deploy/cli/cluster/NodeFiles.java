@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The configuration files of a cluster's processes. What an operator adds to one stays: they are written once. */
+/** The configuration files of a cluster's processes. They are written only once, so an operator's additions stay. */
 final class NodeFiles {
     static final String CONFIG = "config.yaml";
     static final String TOKEN = "token";

@@ -32,7 +32,7 @@ final class NodeProcess {
     /** How far the system's idea of a start may be from one call to the next. */
     private static final long START_TOLERANCE_MILLIS = 2_000;
 
-    /** What it does now. */
+    /** The current state of the process. */
     enum State {
         STOPPED,
         STARTING,
@@ -45,7 +45,7 @@ final class NodeProcess {
     private final String launcher;
     private final MemoryBudget memory;
 
-    /** What {@link #start} started. */
+    /** The process that {@link #start} started. */
     private @Nullable Process started;
 
     /**

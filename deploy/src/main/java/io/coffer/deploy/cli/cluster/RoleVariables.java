@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 final class RoleVariables {
     private RoleVariables() {}
 
-    /** Takes out what only processes of other roles know. What nobody knows stays, and is refused. */
+    /**
+     * Removes the variables that only other roles know. Variables that no role knows stay, and the process refuses
+     * them.
+     */
     static void narrow(Map<String, String> environment, Node.Role role) {
         Set<String> own = known(role);
         Set<String> others = Stream.of(Node.Role.values())

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** What an import has taken, and what it has left out or changed, with the reason. It never holds a secret. Used by one thread. */
+/**
+ * Lists the items that an import has taken, and those that it has left out or changed, with the reason. It never holds
+ * a secret. Used by one thread.
+ */
 public final class ImportReport {
     /** @param kind such as "user" or "policy" */
     public record Remark(String kind, String name, String reason) {}

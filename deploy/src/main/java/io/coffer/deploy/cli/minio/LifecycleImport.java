@@ -24,7 +24,7 @@ final class LifecycleImport {
     private final String bucket;
     private final String name;
 
-    /** @param name of the file in the report */
+    /** @param name the file's name in the report */
     LifecycleImport(StoreClient store, ImportReport report, String bucket, String name) {
         this.store = store;
         this.report = report;

@@ -34,7 +34,7 @@ public final class MinioExport {
     private static final Set<String> IDENTITY_FILES =
             Set.of(POLICIES, USERS, GROUPS, SERVICE_ACCOUNTS, USER_POLICIES, GROUP_POLICIES, DIRECTORY_USER_POLICIES);
 
-    /** What an entry counts for at least, so that empty entries are bounded too. */
+    /** The least size that an entry is charged, so that empty entries are bounded too. */
     private static final int ENTRY_BYTES = 100;
 
     /** The record that ends every zip file. Without it the file was cut short, which a stream of entries may not show. */
