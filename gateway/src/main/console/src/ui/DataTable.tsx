@@ -30,7 +30,10 @@ interface Props<T> {
 const ROW_HEIGHT = 44;
 const ALWAYS_RENDERED = 100;
 
-/** A list in its four states: loading, empty, failed and filled. Of a long list, only the rows near the viewport are rendered. */
+/**
+ * A list in its four states: loading, empty, failed and filled. In a long list, only the rows near the viewport are
+ * rendered.
+ */
 export function DataTable<T>({ label, rows, columns, rowKey, isSelected, empty }: Props<T>) {
   const { items, error, retry, loadMore } = rows;
   const body = useRef<HTMLTableSectionElement>(null);

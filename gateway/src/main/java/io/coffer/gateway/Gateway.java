@@ -111,7 +111,7 @@ public final class Gateway implements Measured {
      * The settings of a gateway.
      *
      * @param switches the profile settings from the configuration file
-     * @param version of this program, for people
+     * @param version this program's version, for display
      * @param location {@code site/rack/host}, for reading from near replicas; empty if all are equally near
      */
     public record Settings(

@@ -97,12 +97,12 @@ public final class OperationCatalog {
     private final MinioReplicas minio;
 
     /**
-     * What the operations work with.
+     * The dependencies of the operations.
      *
      * @param random a source for the calling thread
      * @param access the decision about what a request acts on beside its target
-     * @param blocks what is forbidden of grants to the public
-     * @param newBuckets what buckets get when their creators don't say what they want
+     * @param blocks the blocks on public access
+     * @param newBuckets the defaults of new buckets
      */
     public record Parts(
             MetadataService metadata,
@@ -125,7 +125,7 @@ public final class OperationCatalog {
             Searches searches,
             Supplier<RandomGenerator> random) {}
 
-    /** @param limits what of it isn't offered; empty when all of it is */
+    /** @param limits the parts of the operation that are not offered; empty if all are */
     public record Offered(Operation operation, String limits) {
         public String name() {
             return operation.spec().name();
@@ -293,7 +293,7 @@ public final class OperationCatalog {
         return List.copyOf(offered);
     }
 
-    /** What S3 has and this server hasn't. */
+    /** The S3 operations that this server lacks. */
     public static List<Unoffered> unoffered() {
         List<Unoffered> all = new ArrayList<>();
         refuse(

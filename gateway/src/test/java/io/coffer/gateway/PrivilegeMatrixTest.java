@@ -15,8 +15,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Everybody × every setting of a bucket × every operation of the catalogue. What is to be expected is written down here per operation,
- * and computed from that alone.
+ * Everybody × every setting of a bucket × every operation of the catalogue. The expected results are computed only from
+ * the table of operations here.
  */
 class PrivilegeMatrixTest {
     /**

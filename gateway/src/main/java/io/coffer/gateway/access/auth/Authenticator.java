@@ -28,7 +28,10 @@ public final class Authenticator implements SenderCheck {
         this(settings, credentials, null);
     }
 
-    /** @param switches that decide for each account about signatures of version 2, as far as the settings allow them; null if the settings alone do */
+    /**
+     * @param switches decide for each account whether signatures of version 2 are accepted, within the settings; null
+     *     if the settings alone decide
+     */
     public Authenticator(AuthSettings settings, CredentialSource credentials, @Nullable SwitchSource switches) {
         ScopeRules scopes = new ScopeRules(settings, switches);
         this.keys = new KnownKeys(credentials);
@@ -95,7 +98,7 @@ public final class Authenticator implements SenderCheck {
         throw AuthErrors.unknownKey(signer.accessKey());
     }
 
-    /** Parameters that stand for headers are signed as headers; if they aren't signed so, they mean nothing. */
+    /** Parameters that represent headers take effect only if they are signed as headers. */
     private Authentication verifyV2Link(Request request, long nowMillis) throws RequestException {
         Request withHeaders = QueryHeaders.ofV2Link(request);
         if (withHeaders != null) {

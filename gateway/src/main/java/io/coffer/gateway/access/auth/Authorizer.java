@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Authorizer implements AccessCheck {
     /** The actions that a bucket policy cannot deny to its account's root user, because a wrong policy could then never be fixed. */
-    private static final Set<String> OWNERS_WAY_BACK =
+    private static final Set<String> POLICY_RECOVERY =
             Set.of("s3:GetBucketPolicy", "s3:PutBucketPolicy", "s3:DeleteBucketPolicy");
 
     /** The actions that need no existing bucket: listing buckets, creating one, and setting its initial options. */
@@ -61,7 +61,7 @@ public final class Authorizer implements AccessCheck {
     private final Shares shares;
     private final BucketPermissions.Cluster cluster;
 
-    /** A reason is put into words only for those who ask {@link #require}. */
+    /** A decision. The reason for a refusal is formatted only for {@link #require}. */
     private sealed interface Decision {
         record Allowed(Permit permit) implements Decision {}
 
@@ -75,9 +75,9 @@ public final class Authorizer implements AccessCheck {
     }
 
     /**
-     * Null when it isn't allowed.
+     * Returns the permit, or null if the request is denied.
      *
-     * @throws RequestException when what decides can't be told now
+     * @throws RequestException if the data for the decision cannot be read now
      */
     @Override
     public @Nullable Permit ask(AccessQuestion request) throws RequestException {
@@ -85,9 +85,9 @@ public final class Authorizer implements AccessCheck {
     }
 
     /**
-     * AccessDenied, with the reason for the operator, unless the request is allowed.
+     * Returns the permit, or fails with AccessDenied and a reason for the operator.
      *
-     * @throws RequestException also when what decides can't be told now
+     * @throws RequestException also if the data for the decision cannot be read now
      */
     @Override
     public Permit require(AccessQuestion request) throws RequestException {
@@ -126,12 +126,12 @@ public final class Authorizer implements AccessCheck {
         }
         Identity identity = request.identity();
         boolean owner = isOwner(request, bucket);
-        boolean wayBack = owner
+        boolean recovery = owner
                 && identity.principal() instanceof Principal.Root
-                && OWNERS_WAY_BACK.containsAll(request.actions());
-        BucketPolicy policy = wayBack ? null : resources.policy(bucket);
+                && POLICY_RECOVERY.containsAll(request.actions());
+        BucketPolicy policy = recovery ? null : resources.policy(bucket);
         boolean alone = owner && identity.rights().isUnlimited() && policy == null;
-        if (alone && (wayBack || cluster.lists(bucket) != AclMode.FULL)) {
+        if (alone && (recovery || cluster.lists(bucket) != AclMode.FULL)) {
             return ALLOWED;
         }
         RequestFacts facts = new RequestFacts(request, resources, prefix, shares.decisions());
@@ -207,7 +207,7 @@ public final class Authorizer implements AccessCheck {
         return new Decision.Allowed(facts.permit());
     }
 
-    /** AccessDenied when no part of the request can be allowed, whatever it will turn out to act on. */
+    /** Fails with AccessDenied if no part of the request can be allowed, whichever resources it turns out to name. */
     @Override
     public Permit requirePossible(AccessQuestion request) throws RequestException {
         Bucket bucket = request.bucket();
@@ -232,8 +232,9 @@ public final class Authorizer implements AccessCheck {
     }
 
     /**
-     * Whether who asks for what isn't there may be told so: only who may list the bucket. For a holder of policies it is enough that they let it
-     * list with the key as the prefix, which would tell the same. Tools that are confined to a prefix ask for missing keys all the time.
+     * Whether the sender may learn that a key is missing, which needs s3:ListBucket. For a sender with policies, the
+     * permission to list with the key as the prefix is enough, because that reveals the same. Tools that are confined
+     * to a prefix often ask for missing keys.
      */
     @Override
     public boolean mayKnowWhatIsMissing(AccessQuestion request) throws RequestException {

@@ -67,7 +67,7 @@ final class CredentialLoader {
      * A credential and what it was made from.
      *
      * @param credential null if there is no such key, or if the session has ended
-     * @param revision of the log of identity changes; -1 if that log was not read with it
+     * @param revision the revision of the identity change log; -1 if that log was not read with the credential
      * @param subjects whose change outdates it
      * @param bytes about how much memory it takes without its policies, which it may share with others
      */

@@ -94,7 +94,7 @@ final class QueryHeaders {
             merged.add(line.name(), line.value());
             names.add(line.name());
         }
-        // What was signed into the link holds, whatever its user sends beside it.
+        // A header that is signed into the link overrides one of the same name that the client sends.
         for (Header line : request.headers()) {
             if (!names.contains(line.name().toLowerCase(Locale.ROOT))) {
                 merged.add(line.name(), line.value());

@@ -9,8 +9,8 @@ import java.util.Arrays;
 import javax.crypto.Mac;
 
 /**
- * What is kept of a customer's key: a salted digest, which tells whether a key is the same, and nothing else about it. Layout: {@code
- * docs/internals/formats/encrypted-data.md}.
+ * A salted digest of a customer's key, which recognises the same key and reveals nothing else about it. Layout:
+ * {@code docs/internals/formats/encrypted-data.md}.
  */
 final class KeyCheck {
     private static final int SALT_BYTES = 16;

@@ -13,7 +13,7 @@ import io.coffer.gateway.core.sender.Identity;
 import java.util.List;
 import java.util.Map;
 
-/** What a request wants of a key of the key store, beside what it wants of the bucket: each needs a permission of its own. */
+/** A request's use of a key of the key store. Each needs its own permission, in addition to that for the bucket. */
 enum KmsAction {
     ENCRYPT("kms:GenerateDataKey"),
     DECRYPT("kms:Decrypt");

@@ -47,7 +47,7 @@ public final class ObjectEncryption {
         this.random = random;
     }
 
-    /** What is in force for a bucket's new objects; empty where nothing is. */
+    /** The effective encryption of a bucket's new objects; empty if there is none. */
     public Optional<BucketEncryption> of(Bucket bucket) {
         BucketEncryption set = bucket.settings().encryption();
         if (set != null && set.method() != null || !keys.encryptsByDefault()) {
@@ -60,12 +60,14 @@ public final class ObjectEncryption {
                 set == null ? BucketEncryption.Blocked.NOTHING_SAID : set.blocked()));
     }
 
-    /** Of an object, or of an upload. */
+    /** Chooses the encryption of a new object or upload. */
     public WriteEncryption ofWrite(Request request, Bucket bucket) throws RequestException {
         return ofWrite(request, bucket, null);
     }
 
-    /** Of an object that the store itself writes for the bucket's owner, such as an access log. */
+    /**
+     * Chooses the encryption of an object that the store itself writes for the bucket's owner, such as an access log.
+     */
     public WriteEncryption ofOwnWrite(Bucket bucket) throws RequestException {
         return ofOwnWrite(bucket, of(bucket).orElse(null));
     }
@@ -171,13 +173,16 @@ public final class ObjectEncryption {
         }
     }
 
-    /** Of a copy: one with the source's own key has the source's encryption, and may share its bytes. */
+    /**
+     * Chooses the encryption of a copy. A copy under the source's own key has the source's encryption, and may share
+     * its bytes.
+     */
     public CopyEncryption ofCopy(Request request, Bucket bucket, ObjectVersion source) throws RequestException {
         WriteEncryption chosen = ofWrite(request, bucket, source.attributes().encryption());
         return new CopyEncryption(chosen, ofRead(request, source, CustomerKey.Place.SOURCE));
     }
 
-    /** Of a part that is copied. */
+    /** Chooses the encryption of a copied part. */
     public CopyEncryption ofPartCopy(Request request, Upload upload, ObjectVersion source) throws RequestException {
         return new CopyEncryption(ofPart(request, upload), ofRead(request, source, CustomerKey.Place.SOURCE));
     }
@@ -276,7 +281,7 @@ public final class ObjectEncryption {
                 && KeyCheck.holds(encryption.keyCheck(), key.bytes());
     }
 
-    /** Of a part of an upload, which is encrypted as the upload says. */
+    /** Returns the encryption of a part, which its upload determines. */
     public WriteEncryption ofPart(Request request, Upload upload) throws RequestException {
         EncryptionHeaders.refuseMethod(request.headers());
         CustomerKey customers = CustomerKey.parse(request.headers(), CustomerKey.Place.TARGET, mayTravel(request));
@@ -375,7 +380,9 @@ public final class ObjectEncryption {
         KmsAction.DECRYPT.require(request, key);
     }
 
-    /** What the reader of a version is told; its key, if it has one of the customer's, has been checked. */
+    /**
+     * Adds a version's encryption headers to a response. A customer's key, if there is one, has been checked already.
+     */
     public static void write(Request request, ObjectVersion version, Headers.Builder response) throws RequestException {
         Encryption encryption = version.attributes().encryption();
         EncryptionHeaders.write(encryption, response);

@@ -64,7 +64,7 @@ final class Directory implements AutoCloseable {
         Directory open() throws IOException;
     }
 
-    /** @param password of the entry that searches */
+    /** @param password the password of the bind entry that searches */
     Directory(DirectorySettings settings, DirectoryServers servers, String password, InstantSource clock) {
         this.settings = settings;
         this.servers = servers;

@@ -178,7 +178,7 @@ public final class Federation {
     /**
      * Binds users whose entries are gone to the directory's entries of the same names, and returns those that it has changed.
      *
-     * @param name of one user; empty for all that are enabled
+     * @param name the name of one user; empty for all enabled users
      */
     public List<User> rebind(Caller caller, String name) throws RequestException {
         if (!hasDirectory()) {

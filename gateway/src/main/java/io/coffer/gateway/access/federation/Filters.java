@@ -5,7 +5,10 @@ import com.unboundid.ldap.sdk.LDAPException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Makes LDAP filters of the operator's templates. What is filled in is always a value, never syntax. */
+/**
+ * Makes LDAP filters of the operator's templates. Substituted text is always escaped as a value, and never becomes
+ * syntax.
+ */
 final class Filters {
     private static final Pattern PLACEHOLDER = Pattern.compile("%[sd]");
 

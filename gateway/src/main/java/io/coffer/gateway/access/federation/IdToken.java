@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a verified token of an OpenID provider says.
+ * The claims of a verified token from an OpenID provider.
  *
  * @param issuer without a slash at its end
  * @param audience the one among the token's audiences that it was accepted for

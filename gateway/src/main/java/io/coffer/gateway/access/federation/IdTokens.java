@@ -85,7 +85,7 @@ final class IdTokens {
         return url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
     }
 
-    /** What a token says of itself. Nothing of it is verified: it only serves to choose among trusted providers. */
+    /** The unverified claims of a token. They serve only to choose among trusted providers. */
     record Claimed(String issuer, List<String> audiences) {
         @Override
         public String toString() {

@@ -73,7 +73,7 @@ final class KeystoneClient implements Measured {
     /**
      * A user with its roles in one project.
      *
-     * @param secret of an EC2 credential; empty for a token
+     * @param secret the secret of an EC2 credential; empty for a token
      */
     record Subject(String project, String user, Set<String> roles, long expiresMillis, Secret secret) {}
 

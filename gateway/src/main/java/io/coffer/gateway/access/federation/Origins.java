@@ -13,7 +13,7 @@ public final class Origins {
         return DIRECTORY + entry;
     }
 
-    /** What {@link #ofDirectory} was given; empty for a user of another origin. */
+    /** The entry that was passed to {@link #ofDirectory}; empty for a user of another origin. */
     public static Optional<String> directoryEntry(String origin) {
         return origin.startsWith(DIRECTORY) ? Optional.of(origin.substring(DIRECTORY.length())) : Optional.empty();
     }

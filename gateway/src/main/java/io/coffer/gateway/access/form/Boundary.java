@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What separates the parts of a form.
+ * The delimiter between the parts of a form.
  *
  * @see <a href="https://www.rfc-editor.org/rfc/rfc2046#section-5.1.1">RFC 2046: multipart</a>
  */

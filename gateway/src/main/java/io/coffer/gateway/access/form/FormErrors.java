@@ -3,7 +3,7 @@ package io.coffer.gateway.access.form;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 
-/** What S3 says of forms that it can't take. */
+/** S3's errors for invalid forms. */
 public final class FormErrors {
     private FormErrors() {}
 

@@ -50,7 +50,8 @@ public final class FormFields {
         }
 
         /**
-         * @param filename what the file part says; null when it says nothing, and then the variable for it is kept, as Amazon does
+         * @param filename the file name in the file part; null if it has none, in which case the variable stays
+         *     unexpanded, as at Amazon
          */
         FormFields build(@Nullable String filename) {
             if (filename != null) {

@@ -34,7 +34,7 @@ final class FormFile implements ObjectBody {
         return Math.min(most, sizes.max());
     }
 
-    /** What is behind a file isn't known before its end. */
+    /** The length of the form's remainder is unknown until the file ends. */
     @Override
     public boolean mayBeShorter() {
         return true;
@@ -61,7 +61,7 @@ final class FormFile implements ObjectBody {
             throw tooLarge();
         }
         if (bytes > most) {
-            // What is left has no room for the end of the form.
+            // The rest of the body is too short for the form's closing boundary.
             throw FormErrors.malformed();
         }
         return piece;

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A form in the words of PutObject: its fields as the headers that they stand for, so that all which a write can ask for means the same in
- * both. What a form wants as its answer stays under its own names, which no header has.
+ * Translates a form's fields into PutObject's headers, so that every option of a write means the same in both. The
+ * fields that choose the response keep their own names, which no header has.
  */
 final class FormHeaders {
     private static final String AMAZON = "x-amz-";
@@ -36,8 +36,8 @@ final class FormHeaders {
             Set.of(FormFields.SUCCESS_STATUS, FormFields.SUCCESS_REDIRECT, FormFields.REDIRECT);
 
     /**
-     * What authenticates the form, or describes how a body travels that isn't a form. The algorithm and date of a signature stay:
-     * policies of buckets ask for them.
+     * The fields that authenticate the form, or that describe the transfer of a body other than a form. The algorithm
+     * and date of a signature stay, because bucket policies test them.
      */
     private static final Set<String> NOT_THE_OBJECTS = Set.of(
             "x-amz-content-sha256",
@@ -54,7 +54,7 @@ final class FormHeaders {
 
     private FormHeaders() {}
 
-    /** @param request of which only what doesn't describe the object is kept */
+    /** @param request the request's own headers; those that describe the object are dropped */
     static Headers of(Headers request, FormFields fields) throws RequestException {
         Map<String, String> object = new LinkedHashMap<>();
         for (Map.Entry<String, String> field : fields.all()) {

@@ -8,7 +8,7 @@ import io.coffer.gateway.store.payload.ObjectBody;
 import java.io.IOException;
 
 /**
- * A form whose fields have been read and whose file hasn't. What is behind the file doesn't count. Used by one thread.
+ * A form whose fields have been read and whose file hasn't. Fields after the file are ignored. Used by one thread.
  *
  * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/RESTObjectPOST.html">S3: POST object</a>
  */
@@ -60,7 +60,7 @@ public final class FormUpload {
         return key;
     }
 
-    /** What the form says of its object and of the answer, as PutObject's headers. */
+    /** The form's fields for the object and the response, as PutObject's headers. */
     public Headers headers(Headers request) throws RequestException {
         return FormHeaders.of(request, fields);
     }

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the lines before a part's content say of it.
+ * The field name and file name in the headers of a part.
  *
  * @param filename null when there is none; may be empty
  * @see <a href="https://www.rfc-editor.org/rfc/rfc7578#section-4">RFC 7578: form-data</a>

@@ -86,7 +86,7 @@ sealed interface PolicyCondition {
         }
     }
 
-    /** What nothing meets. */
+    /** A condition that never holds. */
     record Never(String text) implements PolicyCondition {
         @Override
         public boolean holds(Map<String, String> fields) {

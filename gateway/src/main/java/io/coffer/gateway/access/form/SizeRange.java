@@ -5,7 +5,7 @@ record SizeRange(long min, long max) {
     /** Amazon's limit of one upload: 5 GiB. */
     static final SizeRange ANY = new SizeRange(0, 5L << 30);
 
-    /** What both allow. */
+    /** The intersection of both ranges. */
     SizeRange and(SizeRange other) {
         long least = Math.max(min, other.min);
         long most = Math.min(max, other.max);

@@ -33,10 +33,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The access control lists that requests want, and those that there are. Thread-safe. */
+/** Resolves the ACLs that requests ask for, and reads those of buckets and objects. Thread-safe. */
 public final class AccessLists {
-    /** What an object of the bucket's owner is like anyway. */
-    private static final Set<CannedAcl> OWNERS =
+    /** The canned ACLs that change nothing for an object of the bucket's owner. */
+    private static final Set<CannedAcl> OWNER_ONLY =
             Set.of(CannedAcl.PRIVATE, CannedAcl.BUCKET_OWNER_FULL_CONTROL, CannedAcl.BUCKET_OWNER_READ);
 
     private final MetadataService metadata;
@@ -55,34 +55,34 @@ public final class AccessLists {
     }
 
     /**
-     * Whose a new object is, and who may do what with it.
+     * The owner and the ACL of a new object.
      *
-     * @param acl null where only its owner has anything
+     * @param acl null for the default, which grants only the owner
      */
     public record Written(AccountId owner, @Nullable AccessControlList acl) {
-        /** What is said of the object, with its list. */
+        /** Adds the ACL to the attributes. */
         public ObjectAttributes onto(ObjectAttributes plain) {
             return acl == null ? plain : plain.withAcl(acl);
         }
     }
 
-    /** The lists that there can be in the bucket of a request, or in the one that it creates. */
+    /** The ACL mode of the request's bucket, or of the bucket that it creates. */
     public static AclMode mode(Request request) {
         return request.switches().get(Switch.ACL_MODE);
     }
 
-    /** Whether grants count in the bucket. */
-    private static boolean count(Bucket bucket, Request request) {
-        return count(bucket, request.switches());
+    /** Whether ACLs apply in the bucket, which needs both the ACL mode and the object ownership to allow them. */
+    private static boolean aclsApply(Bucket bucket, Request request) {
+        return aclsApply(bucket, request.switches());
     }
 
-    /** The same where there is no request to the bucket. */
-    public static boolean count(Bucket bucket, Switches ofBucket) {
+    /** Whether ACLs apply in a bucket with these switches. */
+    public static boolean aclsApply(Bucket bucket, Switches ofBucket) {
         return ofBucket.get(Switch.ACL_MODE) != AclMode.DISABLED
                 && bucket.settings().ownership() != ObjectOwnership.BUCKET_OWNER_ENFORCED;
     }
 
-    private static RequestException notCounted(Request request) {
+    private static RequestException aclsNotSupported(Request request) {
         return new RequestException(RequestError.ACL_NOT_SUPPORTED)
                 .because(
                         mode(request) == AclMode.DISABLED
@@ -90,12 +90,15 @@ public final class AccessLists {
                                 : "access control lists don't count in the bucket: its object ownership is BucketOwnerEnforced");
     }
 
-    /** What the headers of a write make of its object. AccessControlListNotSupported where there are no lists. */
+    /**
+     * Derives a new object's owner and ACL from the headers of its write. Fails with AccessControlListNotSupported if
+     * they ask for an ACL where ACLs do not apply.
+     */
     public Written ofWrite(Request request, Bucket bucket) throws RequestException {
         AclRequest asked = request.write().acl();
-        if (!count(bucket, request)) {
-            if (!isOwners(asked, bucket, request)) {
-                throw notCounted(request);
+        if (!aclsApply(bucket, request)) {
+            if (!grantsOnlyBucketOwner(asked, bucket, request)) {
+                throw aclsNotSupported(request);
             }
             return new Written(bucket.owner(), null);
         }
@@ -107,29 +110,29 @@ public final class AccessLists {
         String canonicalId = owners.canonicalId(owner);
         AccessControlList acl = resolve(asked, canonicalId, owners.canonicalId(bucket.owner()));
         requireStorable(bucket, acl);
-        if (!isOwners(asked, bucket, request)) {
+        if (!grantsOnlyBucketOwner(asked, bucket, request)) {
             requireForObject(bucket, acl, request);
         }
-        return new Written(owner, kept(acl, canonicalId, request));
+        return new Written(owner, toStore(acl, canonicalId, request));
     }
 
     private AccessControlList resolve(AclRequest asked, String owner, String bucketOwner) throws RequestException {
         return new AclResolver(accounts.now()).resolve(asked, owner, bucketOwner);
     }
 
-    /** What is kept of a list of an object: nothing where it says only what holds anyway. */
-    private static @Nullable AccessControlList kept(AccessControlList acl, String owner, Request request) {
+    /** The ACL to store with an object; null if it equals the default, or if only buckets have ACLs. */
+    private static @Nullable AccessControlList toStore(AccessControlList acl, String owner, Request request) {
         boolean usual = mode(request) == AclMode.BUCKET_ONLY
                 || acl.equals(AccessControlPolicy.ofOwner(owner).acl());
         return usual ? null : acl;
     }
 
-    /** Whether it leaves everything to the owner of the bucket. */
-    private boolean isOwners(AclRequest asked, Bucket bucket, Request request) throws RequestException {
+    /** Whether the request grants nothing to anyone but the bucket's owner. */
+    private boolean grantsOnlyBucketOwner(AclRequest asked, Bucket bucket, Request request) throws RequestException {
         return switch (asked) {
             case AclRequest.Nothing() -> true;
             case AclRequest.Canned(CannedAcl acl) ->
-                count(bucket, request) ? OWNERS.contains(acl) : isTakenWithoutLists(acl, bucket, request);
+                aclsApply(bucket, request) ? OWNER_ONLY.contains(acl) : isAcceptedWithoutAcls(acl, bucket, request);
             case AclRequest.Grants(List<NamedGrant> grants) -> {
                 NamedGrant everything = new NamedGrant(
                         new GranteeName.CanonicalId(canonicalOwner(bucket, request)), Permission.FULL_CONTROL);
@@ -139,36 +142,39 @@ public final class AccessLists {
     }
 
     /**
-     * Amazon takes only the one that gives the owner of the bucket everything. From that owner {@code private} asks for just this, and rclone
-     * before version 1.61, as Debian and Ubuntu have it, sends it with every write; anybody else would be promised what isn't so.
+     * Amazon accepts only {@code bucket-owner-full-control}. From the bucket's owner, {@code private} means the same,
+     * and rclone before version 1.61, as in Debian and Ubuntu, sends it with every write. Any other writer would be
+     * promised a privacy that it does not get.
      */
-    private static boolean isTakenWithoutLists(CannedAcl acl, Bucket bucket, Request request) {
+    private static boolean isAcceptedWithoutAcls(CannedAcl acl, Bucket bucket, Request request) {
         return acl == CannedAcl.BUCKET_OWNER_FULL_CONTROL
                 || acl == CannedAcl.PRIVATE
                         && request.identity() instanceof Identity.Signed writer
                         && writer.accountId().equals(bucket.owner());
     }
 
-    /** The writer, unless it leaves its object to the bucket's owner; what nobody wrote belongs to the bucket's owner. */
+    /**
+     * The writer, unless it cedes the object to the bucket's owner. An anonymous upload belongs to the bucket's owner.
+     */
     private static AccountId ownerOfNew(Request request, Bucket bucket, AclRequest asked) {
         if (!(request.identity() instanceof Identity.Signed writer)) {
             return bucket.owner();
         }
-        boolean leaves = bucket.settings().ownership() == ObjectOwnership.BUCKET_OWNER_PREFERRED
+        boolean cedes = bucket.settings().ownership() == ObjectOwnership.BUCKET_OWNER_PREFERRED
                 && asked.equals(new AclRequest.Canned(CannedAcl.BUCKET_OWNER_FULL_CONTROL));
-        return leaves ? bucket.owner() : writer.accountId();
+        return cedes ? bucket.owner() : writer.accountId();
     }
 
     /**
-     * The list that a request to replace one has, in its headers or its body; null where lists don't count and it asks for what holds anyway.
-     * Tools do that: s3cmd gives each copy the list that it has read of the source. AccessControlListNotSupported if it asks for anything else
-     * there.
+     * Resolves the ACL in the headers or the body of a request that replaces one. Where ACLs do not apply, it returns
+     * null for the default ACL, because s3cmd gives each copy the ACL that it has read from the source, and fails with
+     * AccessControlListNotSupported for any other.
      */
     public @Nullable AccessControlList ofReplacement(Request request, Bucket bucket, AccountId owner)
             throws RequestException, IOException {
-        if (!count(bucket, request)) {
-            if (!isOwners(replacement(request, canonicalOwner(bucket, request)), bucket, request)) {
-                throw notCounted(request);
+        if (!aclsApply(bucket, request)) {
+            if (!grantsOnlyBucketOwner(replacement(request, canonicalOwner(bucket, request)), bucket, request)) {
+                throw aclsNotSupported(request);
             }
             return null;
         }
@@ -190,7 +196,7 @@ public final class AccessLists {
             }
             AccessControlPolicy.Asked list = AccessControlPolicy.parse(document);
             if (!list.owner().equals(owner)) {
-                // Nobody becomes an owner by saying so.
+                // An ACL cannot change the owner.
                 throw new RequestException(RequestError.ACCESS_DENIED);
             }
             return list.grants();
@@ -201,7 +207,7 @@ public final class AccessLists {
         return asked;
     }
 
-    /** Finds out who is meant by the grants for the objects of an access log, and whether the bucket that takes them allows such grants. */
+    /** Resolves the grants for the objects of an access log, and checks that the target bucket allows them. */
     public AccessControlList ofLogObjects(Bucket target, List<NamedGrant> grants, String owner)
             throws RequestException {
         AccessControlList acl = resolve(new AclRequest.Grants(grants), owner, owner);
@@ -209,7 +215,7 @@ public final class AccessLists {
         return acl;
     }
 
-    /** The list of a bucket that is about to be made; null where only its owner has anything. */
+    /** The ACL of a new bucket; null for the default, which grants only the owner. */
     public @Nullable AccessControlPolicy ofNewBucket(
             Request request, Identity.Signed owner, @Nullable ObjectOwnership ownership) throws RequestException {
         AclRequest asked = request.write().acl();
@@ -231,33 +237,38 @@ public final class AccessLists {
         return new AccessControlPolicy(canonicalId, acl);
     }
 
-    /** The list of a bucket: what is granted now, whatever there was before. */
+    /** The effective ACL of a bucket. */
     public AccessControlPolicy of(Bucket bucket, Request request) throws RequestException {
         return effective(stored(bucket, request), request);
     }
 
-    /** Public grants from before {@code s3.public-access} was {@code deny} are hidden, because tools send back what they have read. */
+    /**
+     * Public grants from before {@code s3.public-access} was {@code deny} are hidden, because tools write back the
+     * grants that they have read.
+     */
     private static AccessControlPolicy effective(AccessControlPolicy list, Request request) {
         return PublicBlocks.isDenied(request.switches())
                 ? new AccessControlPolicy(list.owner(), AclRules.withoutPublic(list.acl()))
                 : list;
     }
 
-    /** The list of a bucket with the public grants that {@code s3.public-access} hides. */
+    /** The ACL of a bucket, including the public grants that {@code s3.public-access} hides. */
     public AccessControlPolicy stored(Bucket bucket, Request request) throws RequestException {
-        AccessControlPolicy found = count(bucket, request)
+        AccessControlPolicy found = aclsApply(bucket, request)
                 ? documents.find(bucket, DocumentKind.ACL, AccessControlPolicy.class, AccessControlPolicy::parseStored)
                 : null;
         return found == null ? AccessControlPolicy.ofOwner(canonicalOwner(bucket, request)) : found;
     }
 
-    /** The list of an object, which may be its bucket's; where grants don't count, all that is in a bucket is its owner's. */
+    /**
+     * The ACL of an object, which may be its bucket's. Where ACLs do not apply, the bucket's owner owns every object.
+     */
     public AccessControlPolicy of(Bucket bucket, AccountId owner, @Nullable AccessControlList acl, Request request)
             throws RequestException {
         if (mode(request) == AclMode.BUCKET_ONLY) {
             return of(bucket, request);
         }
-        if (!count(bucket, request)) {
+        if (!aclsApply(bucket, request)) {
             return AccessControlPolicy.ofOwner(canonicalOwner(bucket, request));
         }
         String canonicalId = new Owners(metadata, request.identity(), Set.of(owner)).canonicalId(owner);
@@ -266,7 +277,7 @@ public final class AccessLists {
                 : effective(new AccessControlPolicy(canonicalId, acl), request);
     }
 
-    /** Whether an object may get this list: any, or where only buckets have lists, that of its bucket. */
+    /** Where only buckets have ACLs, refuses an object's ACL that differs from its bucket's. */
     public void requireForObject(Bucket bucket, AccessControlList acl, Request request) throws RequestException {
         if (mode(request) == AclMode.BUCKET_ONLY) {
             List<Grant> ofBucket = of(bucket, request).acl().grants();
@@ -278,9 +289,10 @@ public final class AccessLists {
         }
     }
 
-    /** Whether a replica may bring this list into the bucket. */
-    public boolean takes(Bucket bucket, Switches ofBucket, @Nullable AccessControlList acl) throws RequestException {
-        return count(bucket, ofBucket)
+    /** Whether the bucket accepts this ACL on a replica. */
+    public boolean acceptsOnReplica(Bucket bucket, Switches ofBucket, @Nullable AccessControlList acl)
+            throws RequestException {
+        return aclsApply(bucket, ofBucket)
                 && ofBucket.get(Switch.ACL_MODE) == AclMode.FULL
                 && !(acl != null && AclRules.isPublic(acl) && blocks.of(bucket).blockPublicAcls());
     }
@@ -293,7 +305,7 @@ public final class AccessLists {
         }
     }
 
-    /** Who owns a bucket, as lists write it. */
+    /** The canonical id of the bucket's owner. */
     public String canonicalOwner(Bucket bucket, Request request) throws RequestException {
         return new Owners(metadata, request.identity(), Set.of(bucket.owner())).canonicalId(bucket.owner());
     }

@@ -27,8 +27,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the accounts, users and roles that grants and policies name. Who has an e-mail address, and whether there is an account, is asked anew for each list
- * and policy that is stored: an answer of yesterday would give one account's rights to another. Thread-safe.
+ * Finds the accounts, users and roles that grants and policies name. E-mail addresses and accounts are looked up again
+ * for each ACL and policy that is stored, because a stale answer would give one account's rights to another.
+ * Thread-safe.
  */
 public final class KnownAccounts {
     private final MetadataService metadata;

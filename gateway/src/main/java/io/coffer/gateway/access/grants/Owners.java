@@ -32,7 +32,7 @@ public final class Owners {
                 : new Owners(metadata, asking, writers, null);
     }
 
-    /** @param ofAll who owns everything; null when each is its own owner */
+    /** @param ofAll the owner of all objects; null if each belongs to its writer */
     private Owners(MetadataService metadata, Identity asking, Set<AccountId> owners, @Nullable AccountId ofAll)
             throws RequestException {
         this.ofAll = ofAll;

@@ -28,12 +28,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of users and of accounts. Secrets are sealed here, and leave only when they are new. Thread-safe. */
+/**
+ * Manages the access keys of users and accounts. Secrets are stored sealed, and are returned only when they are new or
+ * through {@link #reveal}. Thread-safe.
+ */
 public final class AccessKeys {
-    /** The longest time in which an old secret signs beside the new one. */
+    /** The longest time for which an old secret stays valid beside the new one. */
     public static final Duration MAX_OVERLAP = Duration.ofDays(30);
 
-    /** Nothing that ends an access key in a signature's scope or header. */
+    /** Excludes the characters that delimit an access key in a signature's scope or header. */
     private static final Pattern ACCESS_KEY = Pattern.compile("[A-Za-z0-9_+.@-]{3,128}");
 
     private static final Pattern SECRET = Pattern.compile("\\P{Cntrl}{8,128}");
@@ -49,9 +52,9 @@ public final class AccessKeys {
     private final RandomTexts texts;
 
     /**
-     * What a new key is to be like. Empty texts and 0 mean none.
+     * The requested properties of a new key. Empty texts and 0 mean none.
      *
-     * @param accessKey empty to have one made, as for the secret
+     * @param accessKey empty to generate one; an empty secret is generated too
      */
     public record Wanted(
             String accessKey,
@@ -97,7 +100,7 @@ public final class AccessKeys {
         this.texts = texts;
     }
 
-    /** The key of that id, of whichever account. */
+    /** Finds a key by its id in any account. */
     public Optional<Listed> find(String accessKey) throws RequestException {
         return listed(store.ask(new IdentityQuery.GetKey(accessKey))).items().stream()
                 .findFirst();
@@ -122,7 +125,8 @@ public final class AccessKeys {
     }
 
     /**
-     * Makes a key. EntityAlreadyExists if its id is taken anywhere in the cluster, LimitExceeded by the account's switches.
+     * Creates a key. Fails with EntityAlreadyExists if its id is taken anywhere in the cluster, and with LimitExceeded
+     * beyond the limits in the account's switches.
      *
      * @param user an id, or empty for a key of the account itself
      */
@@ -145,7 +149,7 @@ public final class AccessKeys {
         return new Issued(store.change(() -> replace(caller, null, key)), secret);
     }
 
-    /** Changes the key, as it is stored by then. It stays the key of the same owner. */
+    /** Applies a change to the currently stored key. Its owner stays the same. */
     public AccessKey change(Caller caller, AccessKey key, Change<AccessKey> change) throws RequestException {
         return store.change(() -> {
             AccessKey before = current(key);
@@ -156,8 +160,8 @@ public final class AccessKeys {
     /**
      * Gives a key a new secret and leaves the rest as it is.
      *
-     * @param wanted empty to have one made
-     * @param overlap how long the secret that it has now goes on signing
+     * @param wanted the new secret; empty to generate one
+     * @param overlap how long the current secret stays valid
      */
     public Issued rotate(Caller caller, AccessKey key, String wanted, Duration overlap) throws RequestException {
         String secret = secret(wanted);
@@ -185,7 +189,10 @@ public final class AccessKeys {
         });
     }
 
-    /** The secret of a key, for a protocol that shows it again where the operator has allowed that. It takes the right to change the key. */
+    /**
+     * The secret of a key, for a protocol that shows it again where the operator has allowed that. It needs the
+     * permission to change the key.
+     */
     public String reveal(Caller caller, AccessKey key) throws RequestException {
         requireMayChange(caller, key);
         try {
@@ -205,12 +212,12 @@ public final class AccessKeys {
                 requireOffered(rules, before, after);
             }
             store.tell(new IdentityCommand.ReplaceAccessKey(
-                    before, after, rules.get(Switch.MAX_ACTIVE_KEYS), mostKeys(caller, after, rules)));
+                    before, after, rules.get(Switch.MAX_ACTIVE_KEYS), maxKeys(caller, after, rules)));
         }
         return after;
     }
 
-    /** Operators are not bound by this, so that they can always answer a leak. */
+    /** Full operators skip this check, so that they can always respond to a leak. */
     private static void requireOffered(Switches rules, AccessKey before, AccessKey after) throws RequestException {
         if (before.enabled() && !after.enabled()) {
             rules.require(Switch.INACTIVE_KEYS);
@@ -220,8 +227,11 @@ public final class AccessKeys {
         }
     }
 
-    /** Only a full operator makes any number of keys for an account's root, so that no account can fill the metadata with them. */
-    private static int mostKeys(Caller caller, AccessKey key, Switches rules) {
+    /**
+     * Only a full operator may create unlimited keys for an account's root, so that no account can fill the metadata
+     * with them.
+     */
+    private static int maxKeys(Caller caller, AccessKey key, Switches rules) {
         if (!key.user().isEmpty()) {
             return rules.get(Switch.MAX_KEYS_PER_USER);
         }

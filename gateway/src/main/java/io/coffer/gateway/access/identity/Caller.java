@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Somebody who manages identities.
  *
- * @param facts what the request tells the conditions of policies
+ * @param facts the request's values for the condition keys of policies
  */
 public record Caller(Identity.Signed identity, Map<String, List<String>> facts) {
     /** The gateway itself, where it keeps the records of logins and of the people of a directory. It may change everything. */

@@ -144,7 +144,8 @@ public final class Entities {
     /**
      * The members of a group, or those that have a policy attached or as their boundary.
      *
-     * @param id of the group or policy, or {@link IdentityQuery#OPERATORS} for the users that have an operator's role
+     * @param id the id of the group or policy, or {@link IdentityQuery#OPERATORS} for the users that have an operator's
+     *     role
      */
     public <E extends Entity> Page<E> linkedTo(Class<E> type, AccountId account, String id, String after, int limit)
             throws RequestException {
@@ -178,7 +179,7 @@ public final class Entities {
         return new Holders(store.ask(new IdentityQuery.ResolveEntities(account, ids)));
     }
 
-    /** What an entity begins with that is about to be made: a new id, the path {@code /}, and the time. */
+    /** The initial attributes of a new entity: a new id, the path {@code /}, and the current time. */
     public EntityInfo newInfo(EntityKind kind, AccountId account, String name) {
         long now = clock.millis();
         return new EntityInfo(texts.entityId(kind), account, name, "/", "", Map.of(), now, now, 0);

@@ -56,7 +56,7 @@ public record Identities(
     }
 
     /**
-     * Who has signed an authenticated request; AccessDenied if nobody has. This notes the use of its key.
+     * The signer of an authenticated request; AccessDenied if it is anonymous. This notes the use of its key.
      *
      * @param service such as {@code iam}, for the key's last use
      */

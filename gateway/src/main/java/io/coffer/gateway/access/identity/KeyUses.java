@@ -57,7 +57,7 @@ public final class KeyUses {
         }
     }
 
-    /** Stores what was noted. What cannot be stored now waits for the next call. */
+    /** Stores the recorded uses. Those that cannot be stored now wait for the next call. */
     public void store() {
         noted.values().removeIf(millis -> Math.abs(latestMillis - millis) >= QUIET_MILLIS);
         List<KeyUse> uses = List.copyOf(waiting.values());

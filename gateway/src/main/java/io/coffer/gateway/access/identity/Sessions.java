@@ -118,7 +118,7 @@ public final class Sessions {
         return holder(token, SessionTokens.Use.BEARER);
     }
 
-    /** What a bearer token says of itself, whether or not it still holds. */
+    /** Decodes a bearer token, whether or not it is still valid. */
     public Optional<Session> read(String bearerToken) {
         return tokens.open(bearerToken, SessionTokens.Use.BEARER);
     }

@@ -219,8 +219,9 @@ public final class Request {
     }
 
     /**
-     * Returns the request that the sender would make for something that the store will do in the sender's name, for an access decision. Only
-     * what describes the sender and the signature is kept, so that a client cannot meet a policy's conditions with additions that have no effect.
+     * Returns the request that the sender would make for something that the store will do in the sender's name, for an
+     * access decision. Only the fields that describe the sender and the signature are kept, so that a client cannot
+     * meet a policy's conditions with additions that have no effect.
      */
     public Request standingFor(List<QueryParameters.Parameter> parameters, Headers added) {
         List<QueryParameters.Parameter> all = new ArrayList<>(parameters);
@@ -288,7 +289,7 @@ public final class Request {
         return address.host().bucket();
     }
 
-    /** All that the host name tells. */
+    /** The bucket, region and tenant that the host name determines. */
     public HostMatch hostMatch() {
         return address.host();
     }
@@ -385,7 +386,7 @@ public final class Request {
         return sender().write();
     }
 
-    /** Where the operation notes what the access log tells. */
+    /** Collects the operation's details for the access log. */
     public RequestNotes notes() {
         return sender().notes();
     }

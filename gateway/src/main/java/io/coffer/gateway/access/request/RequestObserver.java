@@ -13,7 +13,7 @@ public interface RequestObserver {
     /**
      * @param operation its S3 name; {@code None} when the request was refused before one was found
      * @param resource path style, decoded
-     * @param status of the response, also when the client didn't wait for it
+     * @param status the status of the response, even if the client did not wait for it
      * @param error null when there was none
      * @param why the reason why the request, or a part of it, was refused; empty if nothing was
      * @param received bytes of the body that were read

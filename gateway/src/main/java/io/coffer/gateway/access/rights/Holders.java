@@ -54,7 +54,7 @@ public final class Holders {
                         context);
     }
 
-    /** @param tags of the session, which take the place of the role's with the same keys */
+    /** @param tags the session's tags, which override the role's tags with the same keys */
     public Principal principal(
             Role role, String sessionName, Map<String, String> tags, Map<String, List<String>> context) {
         Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);

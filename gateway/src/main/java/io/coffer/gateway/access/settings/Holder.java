@@ -5,7 +5,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.gateway.core.switches.Level;
 
-/** What has switches of its own. */
+/** A cluster, tenant, account or bucket, each of which has its own switches. */
 public sealed interface Holder {
     Holder CLUSTER = new OfCluster();
 

@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What buckets get when their creators don't say what they want: by the cluster's configuration, or by what is set for an account. Thread-safe. */
+/** The defaults of new buckets, from the cluster's configuration or the account's setting. Thread-safe. */
 public final class NewBuckets {
 
     private final SwitchSource switches;
@@ -31,7 +31,7 @@ public final class NewBuckets {
         return switches.ofAccountNow(creator).get(Switch.OWNERSHIP);
     }
 
-    /** What is set for the account; empty where the configuration holds. */
+    /** The account's own default; empty if the configuration applies. */
     public Optional<ObjectOwnership> ownershipOf(AccountId account) throws RequestException {
         ByteBuffer stored = ownerships.find(account);
         // A later version may know more of them.

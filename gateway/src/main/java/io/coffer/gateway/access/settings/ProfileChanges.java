@@ -34,7 +34,7 @@ public final class ProfileChanges {
     /**
      * The switches of a holder as they are now.
      *
-     * @param layer what it says itself; for the cluster, together with the configuration
+     * @param layer the holder's own settings; for the cluster, they include the configuration
      */
     public record State(Layer layer, Switches switches) {}
 

@@ -43,7 +43,7 @@ public final class Profiles implements SwitchSource {
     /** @param question counts up, so that an answer that was overtaken is not taken for the newest */
     private record Seen(Resolution resolution, long madeMillis, long askedMillis, long question) {}
 
-    /** @param configured what the configuration says */
+    /** @param configured the switches in the configuration */
     public Profiles(MetadataService metadata, BucketDocuments documents, Layer configured, InstantSource clock) {
         this.stored = new StoredLayers(metadata);
         this.documents = documents;

@@ -17,9 +17,12 @@ import io.coffer.gateway.core.switches.ProfileName;
 import io.coffer.gateway.core.switches.Switches;
 import org.jspecify.annotations.Nullable;
 
-/** What the levels resolve to at one revision of the catalog; each is worked out when it is first asked for. Thread-safe. */
+/** The effective switches of the levels at one revision of the catalog, each computed on first use. Thread-safe. */
 final class Resolution {
-    /** Of each kind. Levels that say nothing share the switches of the level above, so most cost only an entry. */
+    /**
+     * The capacity of each cache. Levels that set nothing share the switches of the level above, so most cost only an
+     * entry.
+     */
     private static final int MAX_REMEMBERED = Caches.bucketCapacity();
 
     private final StoredLayers stored;
@@ -34,7 +37,7 @@ final class Resolution {
 
     private record OfBucket(Layer layer, Switches above, Switches switches) {}
 
-    /** @param configured what the configuration says, which goes before what is stored for the cluster */
+    /** @param configured the switches in the configuration, which override those stored for the cluster */
     Resolution(StoredLayers stored, NamedValue.Stored<String> catalog, Layer configured) throws RequestException {
         this.stored = stored;
         this.revision = catalog.revision();

@@ -10,18 +10,19 @@ import java.time.Duration;
 /**
  * The queues and parts of the heap that one gateway divides among its clients. Thread-safe.
  *
- * @param calls of IAM, STS, Keystone, MinIO's admin protocol and the admin interface whose sender is known
+ * @param calls calls from a known sender to IAM, STS, Keystone, MinIO's admin protocol and the admin interface
  * @param logins calls of the same protocols whose sender is not known yet. They are kept apart, so strangers delay no signed call
  * @param passwords hashes of passwords; each takes 19 MiB and a core
  * @param bodyKeys derivations of keys for MinIO's admin protocol; each takes 64 MiB and a core
- * @param simulations of policies
+ * @param simulations policy simulations
  * @param decisions slices of the costly decisions about S3 requests. A request holds its place while it rests, and not while it works
  * @param listings whose pages are being read and written as documents. The turn ends before the answer is sent
  * @param webhooks the deliveries of buckets to the event targets of accounts; each has a page of events and up to eight connections
- * @param replications of one partition to one destination; each has a short page of versions under way
+ * @param replications replication turns, each from one partition to one destination with a short page of versions under
+ *     way
  * @param answers long documents of all protocols that clients have not taken yet
  * @param transferWindows the long pages of versions that replications and adoptions have under way. Without this memory they take short ones
- * @param documents of S3 requests
+ * @param documents the memory for the documents of S3 requests
  * @param callBodies the bodies of calls and logins
  * @param callUploads calls and logins whose bodies are still arriving
  * @param callDownloads objects that the admin interface sends

@@ -53,7 +53,8 @@ record BucketRules(ResourceFacts resources, Bucket bucket, List<Match> waived) i
         }
         Grant byPolicy = policy == null ? Grant.NONE : policy.grant(question, isOwn(question));
         Permission permission = AclRules.onBucket(question.action());
-        AccessControlList acl = AccessLists.count(bucket, resources.switches(bucket)) ? resources.acl(bucket) : null;
+        AccessControlList acl =
+                AccessLists.aclsApply(bucket, resources.switches(bucket)) ? resources.acl(bucket) : null;
         if (permission == null || acl == null) {
             return byPolicy;
         }

@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What the audit log is told of one request. Of a body it hears only the fields that the route marks as audited. Used by the request's thread. */
+/**
+ * Collects the audit event of one request. It includes only those fields of the body that the route marks as audited.
+ * Used by the request's thread.
+ */
 final class AuditNotes {
     /** People give a whole join token or a secret by mistake where these parameters want an id. */
     private static final Set<String> IDS_OF_SECRETS = Set.of("token", "accessKey", "link", "signingKey");

@@ -32,7 +32,7 @@ public final class HealthService implements ExchangeHandler {
     /** An answer in words. */
     record Answer(int status, String type, String text) {}
 
-    /** What is said at a path; empty if nothing is. */
+    /** The response for a path; empty if the path is not served here. */
     Optional<Answer> at(String path) {
         return switch (path) {
             case "/healthz" -> Optional.of(new Answer(200, TEXT, "ok\n"));

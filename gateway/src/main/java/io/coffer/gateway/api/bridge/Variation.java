@@ -13,7 +13,7 @@ import java.io.IOException;
  * authorised, limited and logged as it is written. Object data may come without a length.
  *
  * @param tenant in which the name of the bucket is looked up; empty for the sender's
- * @param name of the operation in logs, metrics and events; empty for that of S3's
+ * @param name the operation's name in logs, metrics and events; empty for its S3 name
  */
 public record Variation(String tenant, String name, Step step) {
     /** S3's operation for a request. */

@@ -89,7 +89,7 @@ public record Folders(S3Client s3, String bucket) {
         return list(folder, token, null);
     }
 
-    /** @param limit of the entries; null for as many as the store gives */
+    /** @param limit the most entries; null for as many as the store returns */
     public Page list(String folder, @Nullable String token, @Nullable Integer limit) throws FileException {
         int start = prefixOf(folder).length();
         ListObjectsV2Response page = list(under(folder).continuationToken(token).maxKeys(limit));

@@ -129,7 +129,10 @@ final class AccountActions {
         };
     }
 
-    /** What the details say of a group or policy that an entity links to. Only that is kept, because the entities may be large. */
+    /**
+     * The name and ARN of a group or policy that an entity links to. Only these are kept, because the entities may be
+     * large.
+     */
     private record Link(String name, String arn) {}
 
     private static List<Paging.Source<Entity>> sources(IamCall call) throws RequestException {

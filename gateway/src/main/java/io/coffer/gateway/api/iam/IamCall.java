@@ -264,7 +264,7 @@ final class IamCall {
         return authorised(owner, "user " + owner.name());
     }
 
-    /** @param id of a user, or empty for the account's root */
+    /** @param id a user's id, or empty for the account's root */
     Optional<Owner> withId(String id) throws RequestException {
         return id.isEmpty()
                 ? Optional.of(new Owner(caller.account(), null))
@@ -281,7 +281,7 @@ final class IamCall {
      * audit log alone.
      *
      * @param entity null if there is none
-     * @param asked what the caller has called it
+     * @param asked the entity's name as the caller gave it
      * @param self the id of the user who needs no policy for this; null if everybody needs one
      */
     void decide(@Nullable Entity entity, String arn, String asked, @Nullable String self) throws RequestException {

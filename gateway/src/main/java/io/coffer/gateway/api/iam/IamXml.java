@@ -48,7 +48,7 @@ final class IamXml {
         xml.element(name, UriEncoding.component(document));
     }
 
-    /** What users, groups, roles and policies have in common. */
+    /** Writes the elements common to users, groups, roles and policies. */
     static void names(XmlWriter xml, Entity entity) {
         String noun = Kind.of(entity).noun();
         xml.element("Path", entity.info().path())

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a request is answered.
+ * The response to a request.
  *
  * @param document null for no body
  * @param audited whether the request has changed something or has given out a credential

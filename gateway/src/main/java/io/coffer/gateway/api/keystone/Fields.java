@@ -16,7 +16,7 @@ import java.util.Map;
 /**
  * An object in the JSON body of a request. Members that nobody asks for are ignored, and so are those that are null, as in Keystone.
  *
- * @param name what error messages call the object
+ * @param name the object's name in error messages
  */
 record Fields(String name, Map<String, Json> members) {
     private static final int MAX_BODY_BYTES = 16 << 10;

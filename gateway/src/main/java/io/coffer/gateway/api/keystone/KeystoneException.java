@@ -51,7 +51,7 @@ final class KeystoneException extends Exception {
                 404, "NotFound", "Could not find " + kind + ": " + id + ".", "there is no such " + kind);
     }
 
-    /** What the services of identities have refused. */
+    /** Translates a refusal of the identity services. */
     static KeystoneException of(RequestException refusal) {
         // Keystone answers an exceeded limit with 403, where IAM has 409.
         int status = refusal.error() == RequestError.LIMIT_EXCEEDED

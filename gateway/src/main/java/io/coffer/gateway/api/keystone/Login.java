@@ -4,7 +4,7 @@ import io.coffer.gateway.core.json.Json;
 import java.util.List;
 
 /**
- * What a request for a token says, in either version of the API.
+ * A request for a token, in either version of the API.
  *
  * @param project the account that the token is asked for; {@link Reference#NONE} if the request names none
  */

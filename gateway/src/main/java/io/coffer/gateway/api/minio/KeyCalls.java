@@ -12,8 +12,8 @@ final class KeyCalls {
     private KeyCalls() {}
 
     static Answer add(Call call, Naming naming) throws MinioException, RequestException, IOException {
-        // Whose key it is to be is in the sealed body. Who may not even make one for itself is refused before a key is
-        // derived.
+        // The key's owner is named in the encrypted body. A caller who may not even create its own key is refused
+        // before a key is derived.
         call.requireOwn("CreateServiceAccount");
         Fields body = call.body().unseal();
         call.event().target(body.text("accessKey")).detail("user", body.text("targetUser"));

@@ -7,8 +7,8 @@ import java.io.IOException;
 /**
  * One call of the admin protocol.
  *
- * @param path what follows the version, as in {@code /minio/admin/v3/PATH}
- * @param name what the audit log calls it
+ * @param path the path after the version, as in {@code /minio/admin/v3/PATH}
+ * @param name the call's name in the audit log
  */
 record MinioRoute(String method, String path, String name, Work work) {
     /** Asks for the rights that it needs before it looks anything up or unseals the body. */

@@ -28,7 +28,8 @@ record Owner(String name, @Nullable User user) {
     }
 
     /**
-     * Finds the owner that a call names, and asks whether the caller may do this to it. Who may not learns nothing about who exists.
+     * Finds the owner that a call names, and asks whether the caller may do this to it. A refused caller does not learn
+     * whether the owner exists.
      *
      * @param name empty for the caller
      * @param counterpart the action of IAM that does the same

@@ -33,7 +33,10 @@ final class Admission {
     /** Downloads are bounded by the connections and by the buffers, of which each gets less when there are many. */
     private static final int DOWNLOADS_PER_REQUEST = 2;
 
-    /** About what the answer to a long DeleteObjects takes besides the keys, which count with the request's document. */
+    /**
+     * The approximate memory for the answer to a long DeleteObjects, apart from the keys, which count with the
+     * request's document.
+     */
     private static final int DELETIONS_BYTES = 192 << 10;
 
     private final Semaphore work;
@@ -46,7 +49,7 @@ final class Admission {
     private final RequestPlaces downloads;
     private final Shares shares;
 
-    /** @param requests that are worked on at once */
+    /** @param requests the most requests that are processed at once */
     Admission(int requests, Shares shares, RequestPlaces.Owners owners) {
         this.shares = shares;
         this.work = new Semaphore(requests);
@@ -66,7 +69,7 @@ final class Admission {
         return downloads.isShort();
     }
 
-    /** For a request that has just come, and has no place yet. */
+    /** Returns the handle of a new request, which holds no slot yet. */
     Place arrive(MeteredExchange exchange) {
         return new Place(exchange);
     }
@@ -86,7 +89,7 @@ final class Admission {
                 && !request.query().contains("uploadId");
     }
 
-    /** One request's place. Used by its thread. */
+    /** The slots and memory that one request holds. Used by its thread. */
     final class Place implements AutoCloseable, Charge.Slot {
         private final BodyTransfer body;
         private final Charge charge;
@@ -112,7 +115,7 @@ final class Admission {
             this.charge = exchange.charge();
         }
 
-        /** The request is worked on from now on. */
+        /** Takes a slot for processing, or fails with SlowDown. */
         void work() throws RequestException {
             if (!work.tryAcquire()) {
                 throw new RequestException(RequestError.SLOW_DOWN);
@@ -175,7 +178,7 @@ final class Admission {
             }
         }
 
-        /** The request's client sends the fields of a form, which say who it is. */
+        /** Moves the request to a slot for reading the fields of a form, which identify its sender. */
         void readForm() throws RequestException {
             moveTo(forms);
         }
@@ -190,7 +193,7 @@ final class Admission {
             }
         }
 
-        /** The request's client takes an object. */
+        /** Moves the request to a download slot. */
         void download() throws RequestException {
             RequestPlaces.Place next = downloads.take(sender, bucket);
             leave();
@@ -217,7 +220,10 @@ final class Admission {
             }
         }
 
-        /** The request's client takes a document. A long one gives up the request's slot, and a read is refused if there is no memory for it. */
+        /**
+         * Prepares to send a document. A long one releases the request's slot, and a read is refused if there is no
+         * memory for it.
+         */
         void answerWith(ByteBuffer document, boolean ofRead) throws RequestException {
             if (document.remaining() > Exchange.SHORT_BODY_BYTES) {
                 if (ofRead) {

@@ -36,7 +36,7 @@ final class BodyPolicies {
             throws RequestException, IOException {
         Headers headers = request.headers();
         boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
-        // What a read without a body says of one means nothing, as at Amazon.
+        // A read without a body has its payload hash ignored, as at Amazon.
         PayloadCheck check = reads && body.length() == 0 ? PayloadCheck.UNSIGNED : request.payload();
         ObjectBody opened = ObjectBodies.open(body, check, headers);
         switch (policy) {

@@ -55,7 +55,7 @@ final class Responder {
             }
             case Content.Xml(ByteBuffer document) -> {
                 if (head) {
-                    // A HEAD request has no room for a document; neither has its length.
+                    // A HEAD response has neither the document nor its length.
                     exchange.respondHead(head(response, outcome, true), -1);
                     return new Sent(status, 0);
                 }
@@ -90,8 +90,8 @@ final class Responder {
     }
 
     /**
-     * The work runs beside the request's thread, which keeps the client waiting with white space. It is waited for even when the client
-     * is gone, because a request that is still worked on counts as one.
+     * Runs the work on another thread, while the request's thread sends white space to keep the client waiting. It
+     * waits for the work even if the client is gone, because unfinished work must keep its request slot.
      */
     private Sent sendSlow(Exchange exchange, S3Response response, S3Response.SlowDocument document, Outcome outcome)
             throws IOException {

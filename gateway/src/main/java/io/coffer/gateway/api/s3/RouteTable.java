@@ -26,7 +26,9 @@ final class RouteTable {
     private final Map<Place, List<Entry>> entries = new HashMap<>();
     private final Set<String> offered = new HashSet<>();
 
-    /** Where a request looks: everything but the method, so that a wrong method can be told which ones are right. */
+    /**
+     * The key of the table. It omits the method, so that a request with a wrong method can be told the allowed ones.
+     */
     private record Place(Route.Kind kind, Set<String> subresources) {}
 
     private record Entry(Route route, Operation operation) {
@@ -51,11 +53,11 @@ final class RouteTable {
         }
     }
 
-    /** Where a request leads. */
+    /** The result of routing a request. */
     sealed interface Match {
         record Found(Operation operation) implements Match {}
 
-        /** @param name S3 has it, this server doesn't */
+        /** @param name an S3 operation that this server lacks */
         record NotOffered(String name) implements Match {}
 
         /**

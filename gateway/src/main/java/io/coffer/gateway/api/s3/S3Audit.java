@@ -41,7 +41,7 @@ final class S3Audit {
     private static final List<String> TELLING_HEADERS = List.of(
             "x-amz-acl", "x-amz-grant-", "x-amz-object-ownership", "x-amz-bucket-object-lock-enabled", "x-amz-bypass-");
 
-    /** Policies and access control lists are recorded whole. Of the keys of a DeleteObjects, only the first are. */
+    /** Policies and access control lists are recorded whole. For DeleteObjects, only the first keys are. */
     private static final int MAX_KEYS_BYTES = 4096;
 
     /** A list of keys fits into one detail, so that no key is split between two records. */

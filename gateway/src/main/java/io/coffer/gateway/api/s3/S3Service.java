@@ -69,7 +69,7 @@ public final class S3Service implements ExchangeHandler, Measured {
 
     private static final int FIRST_SERVER_ERROR = 500;
 
-    /** A request that more new versions overtake gets ServiceUnavailable. */
+    /** A request that is overtaken by more new versions than this gets ServiceUnavailable. */
     private static final int MAX_DECISIONS = 32;
 
     /** Operations on buckets that partitions answer. */
@@ -199,7 +199,7 @@ public final class S3Service implements ExchangeHandler, Measured {
         return metrics;
     }
 
-    /** Whether so many clients take objects that hardly another one may. */
+    /** Whether nearly all download slots are taken. */
     public boolean isShortOfDownloads() {
         return admission.isShortOfDownloads();
     }
@@ -308,7 +308,7 @@ public final class S3Service implements ExchangeHandler, Measured {
         }
     }
 
-    /** The one place where what an operation throws becomes an answer. */
+    /** Runs the request. This is the one place where an exception becomes an error response. */
     private S3Response answer(Exchange exchange, CountedBody body, Admission.Place place, Outcome outcome) {
         try {
             place.work();
@@ -363,7 +363,7 @@ public final class S3Service implements ExchangeHandler, Measured {
         Request request = authenticate(parsed, exchange.peer(), body, place, outcome);
         String tenant = request.tenant();
         if (!tenant.equals(parsed.tenant(Identity.ANONYMOUS))) {
-            // Only the key has told in which tenant the bucket is.
+            // The bucket's tenant is known only now, from the access key.
             outcome.answeredWith(cors.headers(parsed, request.identity()));
         }
         Operation operation = withSpecialCases(route(parsed), request, outcome);
@@ -382,18 +382,17 @@ public final class S3Service implements ExchangeHandler, Measured {
         if (!(target instanceof Target.ObjectTarget) && !LISTINGS.contains(spec.name())) {
             return perform(operation, request, outcome.found(buckets.fetch(name, tenant)), body, place, outcome);
         }
-        // Partitions notice that their bucket is no more; what is asked of a bucket itself has no such guard.
-        // The body of a long form can't be read again for the bucket that was made in the place of a remembered one.
-        Bucket recalled =
-                outcome.found(body.canRewind() ? buckets.getCached(name, tenant) : buckets.fetch(name, tenant));
+        // A partition refuses requests for a deleted bucket, so a cached bucket is safe here, unlike for operations on
+        // the bucket itself. A long form needs the current bucket, because its body cannot be read again for a retry.
+        Bucket cached = outcome.found(body.canRewind() ? buckets.getCached(name, tenant) : buckets.fetch(name, tenant));
         try {
-            return perform(operation, request, recalled, body, place, outcome);
+            return perform(operation, request, cached, body, place, outcome);
         } catch (RequestException e) {
             if (e.error() != RequestError.NO_SUCH_BUCKET) {
                 throw e;
             }
             Bucket found = outcome.found(buckets.fetch(name, tenant));
-            if (found.id().equals(recalled.id())) {
+            if (found.id().equals(cached.id())) {
                 throw e;
             }
             if (!body.rewind()) {
@@ -500,10 +499,10 @@ public final class S3Service implements ExchangeHandler, Measured {
                         && decisions < MAX_DECISIONS;
                 Permit now = again ? access.require(question) : request.permit();
                 if (now.equals(request.permit())) {
-                    throw mayBeTold(e, operation.spec(), question)
+                    throw mayReveal(e, operation.spec(), question)
                             ? e
                             : new RequestException(RequestError.ACCESS_DENIED)
-                                    .because("it doesn't exist, and who may not list the bucket isn't told so");
+                                    .because("the key does not exist, and the sender lacks s3:ListBucket");
                 }
                 request = request.with(now);
             }
@@ -514,7 +513,7 @@ public final class S3Service implements ExchangeHandler, Measured {
      * A sender learns that a resource is missing only if it may list the bucket. A copy checks this itself for its source, which may
      * be in another bucket.
      */
-    private boolean mayBeTold(RequestException e, OperationSpec spec, AccessQuestion question) throws RequestException {
+    private boolean mayReveal(RequestException e, OperationSpec spec, AccessQuestion question) throws RequestException {
         boolean missing = e.error() == RequestError.NO_SUCH_KEY || e.error() == RequestError.NO_SUCH_VERSION;
         boolean copies = spec.actions().contains(PUT_OBJECT)
                 && question.request().headers().contains(CopySource.HEADER);

@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The Swift metadata of an account or a container. See {@code docs/internals/formats/swift.md}.
  *
- * @param name of a container whose bucket has a derived name; otherwise empty
+ * @param name the container's name if its bucket has a derived name; otherwise empty
  * @param values by their names in lower case, without the header's prefix
  * @param keys the sealed {@link LinkKey}s, by the same kind of names
  */

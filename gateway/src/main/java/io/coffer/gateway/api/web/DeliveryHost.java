@@ -48,7 +48,7 @@ public final class DeliveryHost implements BucketHost {
     private final ObjectServer objects;
     private final LinkCheck links = new LinkCheck();
 
-    /** What the host stands on. */
+    /** The dependencies of the host. */
     public record Parts(
             Serving serving,
             BucketCache buckets,

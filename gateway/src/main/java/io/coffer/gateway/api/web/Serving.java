@@ -2,5 +2,5 @@ package io.coffer.gateway.api.web;
 
 import io.coffer.gateway.feature.delivery.ObjectServer;
 
-/** What delivery hosts and websites share in one gateway. Nothing in it can write. */
+/** The read-only services that delivery hosts and websites share in one gateway. Nothing in it can write. */
 public record Serving(Visits visits, CrossOrigin cors, ObjectServer objects) {}

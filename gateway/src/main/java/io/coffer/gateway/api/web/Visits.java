@@ -52,7 +52,7 @@ public final class Visits {
     private final RequestPlaces downloads;
     private final Shares shares;
 
-    /** What the pipeline stands on. */
+    /** The dependencies of the pipeline. */
     public record Parts(
             RequestIds ids,
             RequestObserver observer,
@@ -61,7 +61,7 @@ public final class Visits {
             Metering metering,
             InstantSource clock) {}
 
-    /** What a host does with a request. */
+    /** A host's handler for requests. */
     @FunctionalInterface
     public interface Answerer {
         /** A small body of any type is a {@link S3Response.Content.Xml} with a {@code Content-Type} among the headers. */

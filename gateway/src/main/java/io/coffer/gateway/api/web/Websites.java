@@ -25,7 +25,7 @@ import io.coffer.gateway.store.object.BucketLister;
 public final class Websites implements BucketHost {
     private final Parts parts;
 
-    /** What websites stand on. */
+    /** The dependencies of websites. */
     public record Parts(
             Serving serving, BucketCache buckets, BucketLister lister, SwitchSource switches, SiteRules rules) {}
 

@@ -4,7 +4,7 @@ package io.coffer.gateway.core.acl;
 public enum AclMode {
     /** As Amazon's: of buckets and of objects, where the bucket's ownership controls let them count. */
     FULL,
-    /** Of buckets; an object has that of its bucket. */
+    /** Only buckets have ACLs; an object has that of its bucket. */
     BUCKET_ONLY,
     /** None: every bucket is as if its owner owned all that is in it. */
     DISABLED

@@ -37,7 +37,7 @@ public sealed interface AclRequest {
             "x-amz-grant-read-acp", Permission.READ_ACP,
             "x-amz-grant-write-acp", Permission.WRITE_ACP);
 
-    /** What the headers ask for. InvalidArgument, InvalidRequest. */
+    /** Parses the ACL headers. Fails with InvalidArgument or InvalidRequest. */
     static AclRequest of(Headers headers) throws RequestException {
         if (!isIn(headers)) {
             return NOTHING;

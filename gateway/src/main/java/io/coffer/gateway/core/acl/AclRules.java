@@ -8,13 +8,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What grants allow.
+ * Maps ACL grants to the actions that they allow.
  *
  * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/acl-overview.html#permissions">Mapping of ACL permissions and
  *     access policy permissions</a>
  */
 public final class AclRules {
-    /** What a grant on the bucket allows. */
+    /** The permission on the bucket that allows each action. */
     private static final Map<String, Permission> ON_BUCKET = Map.of(
             "s3:ListBucket", Permission.READ,
             "s3:ListBucketVersions", Permission.READ,
@@ -23,7 +23,7 @@ public final class AclRules {
             "s3:GetBucketAcl", Permission.READ_ACP,
             "s3:PutBucketAcl", Permission.WRITE_ACP);
 
-    /** What a grant on the object allows. */
+    /** The permission on the object that allows each action. */
     private static final Map<String, Permission> ON_OBJECT = Map.of(
             "s3:GetObject", Permission.READ,
             "s3:GetObjectVersion", Permission.READ,

@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  * @param timeMillis when the request arrived, in milliseconds since 1970
  * @param series which kind of record it is
  * @param operation its name in its protocol, such as {@code CreateUser}
- * @param target what the request is about: an ARN, a name, or a path without its query
+ * @param target the request's target: an ARN, a name, or a path without its query
  * @param source the client's IP address
- * @param status of the HTTP response
- * @param code of the error; empty if the request succeeded
+ * @param status the HTTP status of the response
+ * @param code the error code; empty if the request succeeded
  * @param why the request was refused, in words for the operator
  * @param details a few named values that say what was changed, in the order in which they were given
  */
@@ -76,9 +76,9 @@ public record AuditEvent(
     }
 
     /**
-     * Who sent a request.
+     * The sender of a request.
      *
-     * @param tenant of the account; empty if it has none
+     * @param tenant the account's tenant; empty if it has none
      * @param account the name of the account, if the sender has proven who it is
      * @param principal the ARN of the user, session or account
      * @param accessKey the id of the key that signed the request

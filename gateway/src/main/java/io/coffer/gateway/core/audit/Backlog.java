@@ -72,7 +72,10 @@ final class Backlog {
         untold.merge(reason, count, Long::sum);
     }
 
-    /** What is to be delivered now; empty if there is nothing. With {@code last}, drops are told without waiting for their time. */
+    /**
+     * The next batch to deliver; empty if there is none. With {@code last}, drops are reported without waiting for
+     * their interval.
+     */
     Optional<Batch> next(long nowNanos, boolean last, int maxLines) {
         List<byte[]> first = new ArrayList<>();
         int size = 0;

@@ -178,7 +178,10 @@ public final class Destination implements Measured {
         return true;
     }
 
-    /** Delivers what waits now, and returns whether that worked. What arrives meanwhile is mostly left for the next round. */
+    /**
+     * Delivers the waiting lines, and returns whether that worked. Lines that arrive meanwhile are mostly left for the
+     * next round.
+     */
     private boolean deliverAll() {
         long left = waiting();
         do {

@@ -21,7 +21,7 @@ final class LineBudget {
         this.linesOfAll = linesOfAll;
     }
 
-    /** What is to be done with a line. */
+    /** The decision about a line. */
     enum Answer {
         WRITE,
         /** Write it, and that no more of this client are written for now. */

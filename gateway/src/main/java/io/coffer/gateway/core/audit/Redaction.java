@@ -46,7 +46,7 @@ public final class Redaction {
     /** The path of a purge hook is its only secret. */
     private static final String PURGE_HOOK = "purgehook";
 
-    /** What a detail with such a name can say without giving anything away. */
+    /** The values that a detail with such a name may show, because they reveal no secret. */
     private static final Set<String> HARMLESS_VALUES = Set.of("true", "false", "set", "changed", "removed");
 
     private Redaction() {}

@@ -6,8 +6,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * The part of the audit log that appears in the process's own log: a line for each refused S3 request, as docs/operate/logs.md describes
- * it. What clients wrote stays text on one line, and no client can fill a disk with it: see {@link LineBudget}. Thread-safe.
+ * The part of the audit log that appears in the process's own log: a line for each refused S3 request, as
+ * docs/operate/logs.md describes it. Text from clients is escaped onto one line, and no client can fill a disk with it:
+ * see {@link LineBudget}. Thread-safe.
  */
 public final class RefusalLog implements AuditLog {
     /** The name is documented, and operators search their logs for it. */

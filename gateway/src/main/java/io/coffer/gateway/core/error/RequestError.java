@@ -237,7 +237,7 @@ public enum RequestError {
             404,
             "The server side encryption configuration was not found"),
 
-    // Of IAM and STS, and of the other protocols that manage identities.
+    // The errors of IAM, STS and the other protocols that manage identities.
     CONCURRENT_MODIFICATION(
             "ConcurrentModification", 409, "It was changed by another request at the same time. Please try again."),
     DELETE_CONFLICT("DeleteConflict", 409, "It cannot be deleted while it is in use."),

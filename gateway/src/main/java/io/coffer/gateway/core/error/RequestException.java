@@ -23,7 +23,7 @@ public final class RequestException extends Exception {
     }
 
     /**
-     * @param message what the Message element says
+     * @param message the text of the Message element
      * @param details further elements of the error document in order, e.g. {@code ArgumentName}
      * @param headers further response headers, e.g. {@code x-amz-delete-marker}
      */
@@ -61,7 +61,7 @@ public final class RequestException extends Exception {
         return headers;
     }
 
-    /** What the operator's log says of it and the client isn't told; empty where the message says all. */
+    /** The reason for the operator's log, which the client does not see; empty if the message says it all. */
     public String why() {
         return why;
     }

@@ -16,9 +16,9 @@ public final class ChecksumFields {
     }
 
     /**
-     * Of an object.
+     * Adds the checksum headers of an object.
      *
-     * @param parts of the object; a composite checksum ends in their number
+     * @param parts the object's number of parts, which a composite checksum has as a suffix
      */
     public static void write(@Nullable StoredChecksum checksum, int parts, Headers.Builder response) {
         if (checksum != null) {
@@ -29,14 +29,14 @@ public final class ChecksumFields {
         }
     }
 
-    /** Of a part that is being uploaded. */
+    /** Adds the checksum header of a part that is being uploaded. */
     public static void writePart(@Nullable StoredChecksum checksum, Headers.Builder response) {
         if (checksum != null) {
             response.add(checksum.algorithm().headerName(), checksum.value());
         }
     }
 
-    /** Of a part that is read: its own value, and the type of the object's. */
+    /** Adds the headers of a part that is read: its own checksum, and the type of the object's. */
     public static void writePart(StoredChecksum part, StoredChecksum.Type objectType, Headers.Builder response) {
         response.add(part.algorithm().headerName(), part.value());
         response.add(TYPE, objectType.name());

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** The headers that are stored with an object and come back with it, tags as their number; and those of its lock. */
 public final class ContentHeaders {
-    /** What an object has whose writer named none. */
+    /** The content type of an object whose writer named none. */
     public static final String DEFAULT_CONTENT_TYPE = "binary/octet-stream";
 
     public static final String WEBSITE_REDIRECT = "x-amz-website-redirect-location";
@@ -46,7 +46,10 @@ public final class ContentHeaders {
 
     private ContentHeaders() {}
 
-    /** What a write says about its object: content headers, storage class and redirect, by stored name. */
+    /**
+     * The headers of a write that are stored with its object, by stored name: content headers, storage class and
+     * redirect.
+     */
     public static Map<String, String> stored(Headers headers) throws RequestException {
         Map<String, String> stored = new HashMap<>();
         for (Header line : headers) {

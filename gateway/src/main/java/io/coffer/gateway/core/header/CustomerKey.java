@@ -23,11 +23,11 @@ public final class CustomerKey {
     private final byte[] bytes;
     private final String md5;
 
-    /** Of what it is the key. */
+    /** The object that the key is for. */
     public enum Place {
-        /** What the request writes or reads. */
+        /** The object that the request writes or reads. */
         TARGET("x-amz-server-side-encryption-customer-"),
-        /** What a copy copies. */
+        /** The source of a copy. */
         SOURCE("x-amz-copy-source-server-side-encryption-customer-");
 
         private final String algorithm;
@@ -104,7 +104,7 @@ public final class CustomerKey {
         return bytes;
     }
 
-    /** What responses say of it. */
+    /** Adds the key's algorithm and MD5 to a response. */
     public void write(Headers.Builder response) {
         response.add(Place.TARGET.algorithm, ALGORITHM);
         response.add(Place.TARGET.md5, md5);

@@ -19,7 +19,7 @@ public final class EncryptionHeaders {
 
     private EncryptionHeaders() {}
 
-    /** What a write wants. */
+    /** The encryption that a write requests. */
     public sealed interface Wish {
         /** Whatever the bucket says. */
         record Nothing() implements Wish {}
@@ -141,7 +141,7 @@ public final class EncryptionHeaders {
         };
     }
 
-    /** What an object's readers, and its writer, are told; of a customer's key, that says itself. */
+    /** Adds the encryption headers for an object's readers and its writer. A customer's key adds its own. */
     public static void write(@Nullable Encryption encryption, Headers.Builder response) {
         if (encryption == null) {
             return;

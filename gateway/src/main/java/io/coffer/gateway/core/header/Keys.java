@@ -6,7 +6,9 @@ import io.coffer.gateway.core.switches.Choices.KeyNaming;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** What a key may be: any UTF-8 text of bounded length. A bucket may have stricter rules for new keys. */
+/**
+ * Validates object keys, which may be any UTF-8 text of bounded length. A bucket may have stricter rules for new keys.
+ */
 public final class Keys {
     /** In bytes of UTF-8. */
     public static final int MAX_BYTES = 1024;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * counts only where the tag condition of its kind is absent. Dates that aren't are ignored, as is {@code If-Modified-Since} with one in the
  * future: a client whose clock is ahead would never see a change.
  *
- * @param prefix of the names of the headers they came from
+ * @param prefix the prefix of the names of the condition headers
  */
 public record ReadConditions(
         String prefix,
@@ -21,7 +21,7 @@ public record ReadConditions(
     private static final String COPY_SOURCE = "x-amz-copy-source-";
     private static final long MILLIS_PER_SECOND = 1000;
 
-    /** What the conditions say of a version. */
+    /** The result of evaluating the conditions against a version. */
     public sealed interface Outcome {
         Outcome HOLDS = new Holds();
 

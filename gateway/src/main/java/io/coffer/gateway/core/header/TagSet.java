@@ -22,7 +22,7 @@ public record TagSet(Map<String, String> tags) {
     private static final String RESERVED_PREFIX = "aws:";
     private static final String SPECIAL_CHARACTERS = "+-=._:/@";
 
-    /** What is tagged, which decides how many tags there may be. */
+    /** The tagged resource, which decides how many tags there may be. */
     public enum Kind {
         BUCKET(50, "Bucket tag count cannot be greater than 50"),
         OBJECT(10, "Object tags cannot be greater than 10");

@@ -29,7 +29,7 @@ public final class VersionIds {
         return parse(text);
     }
 
-    /** What a request that makes a version may not name: InvalidArgument unless {@code text} is null. */
+    /** Refuses a version id in a request that creates a version: InvalidArgument unless {@code text} is null. */
     public static void refuse(@Nullable String text) throws RequestException {
         if (text != null) {
             throw RequestException.invalidArgument("This operation does not accept a version-id.", PARAMETER, text);

@@ -20,7 +20,10 @@ public final class WriteConditions {
 
     private WriteConditions() {}
 
-    /** Of a write: one entity tag in {@code If-Match}, or {@code *} in {@code If-None-Match}, not both. */
+    /**
+     * Parses the condition of a write: one entity tag in {@code If-Match}, or {@code *} in {@code If-None-Match}, not
+     * both.
+     */
     public static WriteCondition ofWrite(Headers headers) throws RequestException {
         String match = headers.first(IF_MATCH);
         String noneMatch = headers.first(IF_NONE_MATCH);
@@ -44,13 +47,13 @@ public final class WriteConditions {
         return new WriteCondition(List.of(), List.of("*"));
     }
 
-    /** Of a delete: {@code If-Match} alone, where {@code *} means that there must be something. */
+    /** Parses the condition of a delete: {@code If-Match} alone, where {@code *} means that the object must exist. */
     public static WriteCondition ofDelete(Headers headers) {
         String match = headers.first(IF_MATCH);
         return match == null ? WriteCondition.NONE : ofDelete(match);
     }
 
-    /** Of one object of a multi-object delete. */
+    /** Parses the condition of one object in a multi-object delete. */
     public static WriteCondition ofDelete(String etag) {
         return new WriteCondition(orImpossible(EntityTags.parse(etag)), List.of());
     }
@@ -61,7 +64,7 @@ public final class WriteConditions {
         return values.isEmpty() ? List.of("") : values;
     }
 
-    /** What to tell a client when the rules say that its condition doesn't hold. */
+    /** The error for a client whose condition the state machine has found false. */
     public static RequestException failed(WriteCondition condition) {
         return failed(named(condition));
     }

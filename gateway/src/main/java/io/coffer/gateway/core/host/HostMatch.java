@@ -5,7 +5,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a host name says about a request. Each part is null where the name doesn't tell it.
+ * The parts of a request that its host name determines. Each part is null where the name doesn't tell it.
  *
  * @param bucket in lower case if it was read from the name; always there for delivery and website hosts
  * @param region spelt as in the configuration if it is named there, and otherwise in lower case
@@ -21,7 +21,7 @@ public record HostMatch(
     /** A name that says nothing: S3 with the bucket in the path. */
     public static final HostMatch PATH_STYLE = new HostMatch(Kind.S3, null, null, null);
 
-    /** What answers at a host. */
+    /** The service that answers at a host. */
     public enum Kind {
         S3,
         DELIVERY,

@@ -25,7 +25,7 @@ public final class HostNames {
     }
 
     /**
-     * @param switches of the cluster
+     * @param switches the cluster's switches
      * @throws IllegalArgumentException with the cause, if a template is bad or a name would be the host of two things
      */
     public static HostNames of(Switches switches, List<String> domains) {
@@ -111,13 +111,13 @@ public final class HostNames {
         return lower.endsWith(".") ? lower.substring(0, lower.length() - 1) : lower;
     }
 
-    /** What a Host header stands for; {@link HostMatch#PATH_STYLE} if there is none, or if no template fits. */
+    /** Matches a Host header; {@link HostMatch#PATH_STYLE} if there is none, or if no template fits. */
     public HostMatch match(@Nullable String host) {
         HostMatch found = host == null ? null : find(host);
         return found == null ? HostMatch.PATH_STYLE : found;
     }
 
-    /** What a Host header stands for; null if no template fits. */
+    /** Matches a Host header; null if no template fits. */
     public @Nullable HostMatch find(String host) {
         int end = nameEnd(host);
         for (HostPattern pattern : patterns) {

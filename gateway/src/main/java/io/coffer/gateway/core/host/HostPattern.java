@@ -19,7 +19,7 @@ final class HostPattern {
     private final boolean hasBucket;
     private final int fixedLetters;
 
-    /** What follows the bucket, from right to left. */
+    /** The parts after the bucket, from right to left. */
     private final Part[] parts;
 
     /**

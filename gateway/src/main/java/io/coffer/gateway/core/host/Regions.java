@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** The regions that the configuration names. Their names keep their letter case. Immutable. */
 public final class Regions {
-    /** What a region may be called: SDKs refuse to send requests to others. */
+    /** A valid region name; SDKs refuse to send requests to any other. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?");
 
     private final String standard;

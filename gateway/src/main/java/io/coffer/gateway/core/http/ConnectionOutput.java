@@ -44,7 +44,7 @@ final class ConnectionOutput {
      *
      * @param head null when it was sent before
      * @param close whether the connection ends behind the response
-     * @param minorVersion of the client
+     * @param minorVersion the client's minor version of HTTP/1
      * @param pieces taken
      */
     void send(@Nullable EncodedHead head, boolean close, int minorVersion, List<OutboundPiece> pieces) {

@@ -27,7 +27,7 @@ public final class EventLoops implements AutoCloseable {
     /**
      * Half as many as there are cores, at least one (decision 0002).
      *
-     * @param name of the threads
+     * @param name the name of the threads
      */
     public static EventLoops start(String name) {
         int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);

@@ -42,7 +42,7 @@ public interface Exchange {
     /**
      * Starts a response; its head goes out together with the first bytes.
      *
-     * @param length of the body, or -1 for chunked transfer coding
+     * @param length the body's length, or -1 for chunked transfer coding
      */
     ResponseSink begin(ResponseHead head, long length) throws IOException;
 }

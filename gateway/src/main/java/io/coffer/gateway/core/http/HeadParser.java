@@ -46,7 +46,7 @@ final class HeadParser {
         return size > 2 * leadingEmptyLines;
     }
 
-    /** Says why a load balancer's header is no head, if it is one. */
+    /** Logs an explanation if the malformed head is a load balancer's PROXY header. */
     void explain(SocketAddress peer) {
         ProxyHeader.explain(peer, bytes, size);
     }
@@ -69,7 +69,10 @@ final class HeadParser {
         return null;
     }
 
-    /** How many bytes more can be taken, at least one. Not as many as there are: what comes behind a head may be a body. */
+    /**
+     * The number of bytes that can be copied next, at least one. It may be less than the input, because a body may
+     * follow the head.
+     */
     private int room() throws HttpFaultException {
         int most = limits.bytes() + 1;
         if (size >= most) {

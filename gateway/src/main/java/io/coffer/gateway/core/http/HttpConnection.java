@@ -41,9 +41,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
         /** Between requests, or within a head. */
         HEAD,
         EXCHANGE,
-        /** The exchange is over, its body not yet off the wire. */
+        /** The exchange is over, but the rest of its body is still arriving. */
         DRAIN,
-        /** The last answer is out; what still comes is thrown away until the client closes. */
+        /** The last response has been sent; further input is discarded until the client closes. */
         LINGER,
         CLOSED
     }
@@ -61,7 +61,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
     private long deadlineNanos;
     private boolean inputClosed;
 
-    /** Received behind the current request. */
+    /** The bytes received after the current request. */
     private @Nullable ByteBuf pending;
 
     /** Null while there is none. */
@@ -72,7 +72,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
 
     private long drained;
 
-    /** The server goes down, or needs the place of this connection. */
+    /** Whether the server is shutting down or needs this connection's slot. */
     private boolean draining;
 
     private volatile long idleSinceNanos = System.nanoTime();
@@ -161,7 +161,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
         }
     }
 
-    /** Ends the connection without an end the client could take for one. */
+    /** Ends the connection in a way that the client cannot mistake for a complete response. */
     void abort() {
         output().abort();
     }
@@ -176,7 +176,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
         ctx.close();
     }
 
-    /** The server goes down: idle connections end now, the others behind their current answer. */
+    /** Begins the shutdown: an idle connection ends now, and a busy one after its current response. */
     void drain() {
         draining = true;
         if (phase == Phase.HEAD && !parser.started() && pending == null) {
@@ -245,7 +245,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
         }
     }
 
-    /** Takes the buffer. */
+    /** Processes received bytes, and takes ownership of the buffer. */
     private void process(ByteBuf in) {
         boolean kept = false;
         try {
@@ -293,7 +293,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
         steerReading();
     }
 
-    /** Receives exactly when there is room for what comes. */
+    /** Enables reading exactly when there is room for more input. */
     private void steerReading() {
         if (inputClosed) {
             return;
@@ -343,7 +343,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
         }
     }
 
-    /** Starts the handler, once what came with the head has been put where it belongs. */
+    /** Starts the handler, after the body bytes that came with the head have been queued. */
     private void dispatch() {
         CurrentExchange next = current;
         if (next != null && next.takeDispatch()) {
@@ -377,8 +377,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
                 open.body().end(open.framing().trailers());
             }
         } catch (HttpFaultException e) {
-            // The handler is told and answers; nothing behind this can be trusted. What the framing makes of it, the
-            // body drops.
+            // The handler answers the failure. No later input can be trusted, so the body drops it.
             in.skipBytes(in.readableBytes());
             open.endConnection();
             open.body().fail(RequestBodyException.Reason.MALFORMED);
@@ -420,10 +419,14 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
      *
      * @param head null when it was sent before
      * @param last whether the response ends here
-     * @param untold whether only the connection's end tells the body's
+     * @param closeDelimited whether the body ends only with the connection
      */
     void send(
-            HttpExchange sender, @Nullable EncodedHead head, List<OutboundPiece> pieces, boolean last, boolean untold) {
+            HttpExchange sender,
+            @Nullable EncodedHead head,
+            List<OutboundPiece> pieces,
+            boolean last,
+            boolean closeDelimited) {
         CurrentExchange open = current;
         if (open == null || sender != open.exchange() || phase != Phase.EXCHANGE) {
             pieces.forEach(OutboundPiece::drop);
@@ -437,7 +440,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
             if (draining
                     || connections.retiring()
                     || head.wantsClose()
-                    || untold
+                    || closeDelimited
                     || !open.leavesRoomForNext(
                             context.limits().body().leftover().drainBytes())
                     || isLastRequest()) {
@@ -471,7 +474,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
             return;
         }
         if (ended.isLast() || draining) {
-            closeBehindAnswer();
+            closeAfterResponse();
         } else if (!ended.framing().ended()) {
             phase = Phase.DRAIN;
             leftover = ended.framing();
@@ -493,7 +496,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
             phase = Phase.HEAD;
             setDeadline(context.limits().idle());
         } else if (drained > context.limits().body().leftover().drainBytes()) {
-            closeBehindAnswer();
+            closeAfterResponse();
         }
     }
 
@@ -518,7 +521,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
 
     // Ends
 
-    /** Answers for the handler: there is no request, or none that can be served. */
+    /** Sends an error in place of the handler, because there is no valid request. */
     private void fault(HttpFault fault) {
         context.counters().faults.increment();
         if (phase == Phase.HEAD) {
@@ -526,14 +529,14 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
             HttpErrorRenderer.Answer answer = context.errors().render(fault);
             output().sendLast(answer.head(), answer.body());
         }
-        closeBehindAnswer(); // which was given before in the middle of a body that nobody reads
+        closeAfterResponse(); // a fault in a discarded body comes after the response
     }
 
     /**
      * Closes once all is sent: ends the sending side first and reads on for a while, until the client has closed too. A socket
      * that is closed with unread bytes, or that gets some later, resets the connection, and the reset can overtake the answer.
      */
-    private void closeBehindAnswer() {
+    private void closeAfterResponse() {
         phase = Phase.LINGER;
         ByteBuf left = pending;
         if (left != null) {
@@ -558,9 +561,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
     }
 
     /**
-     * Called a few times per shortest limit.
+     * Enforces the time limits. It is called a few times within the shortest of them.
      *
-     * @param mayCut whether one more client may be cut because it is slow; asked about those that are
+     * @param mayCut whether one more slow client may be disconnected; it is asked only for slow ones
      */
     void checkTime(long nowNanos, BooleanSupplier mayCut) {
         CurrentExchange open = current;
@@ -589,7 +592,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
             context.counters().timeouts.increment();
             fault(HttpFault.TIMEOUT);
         } else if (phase == Phase.DRAIN) {
-            closeBehindAnswer();
+            closeAfterResponse();
         } else {
             netty().close();
         }

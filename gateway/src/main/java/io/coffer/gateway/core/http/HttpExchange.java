@@ -199,7 +199,7 @@ final class HttpExchange implements Exchange, Runnable {
                 : EncodedHead.of(response, EncodedHead.Framing.NOTHING, 0);
     }
 
-    /** Whether only the connection's end tells where this response ends. */
+    /** Whether this response is delimited only by closing the connection. */
     private boolean endsWithConnection() {
         OutboundSink open = sink;
         return open != null && open.endsWithConnection();
@@ -207,19 +207,19 @@ final class HttpExchange implements Exchange, Runnable {
 
     /** Hands bytes to the event loop. */
     void submit(@Nullable EncodedHead first, List<OutboundPiece> pieces, boolean last) {
-        boolean untold = endsWithConnection();
-        if (!connection.execute(() -> connection.send(this, first, pieces, last, untold))) {
+        boolean closeDelimited = endsWithConnection();
+        if (!connection.execute(() -> connection.send(this, first, pieces, last, closeDelimited))) {
             pieces.forEach(OutboundPiece::drop);
         }
     }
 
-    /** The way to the socket past the event loop, or null if there is none. */
+    /** Writes to the socket that bypass the event loop, or null if they are not available. */
     @Nullable
     DirectWrites direct() {
         return connection.direct();
     }
 
-    /** Closes the connection, so that the client can't take a part for the whole. */
+    /** Closes the connection, so that the client cannot mistake a partial response for a whole one. */
     void abort() {
         connection.execute(connection::abort);
     }

@@ -6,7 +6,8 @@ import java.time.Duration;
 /**
  * Limits the memory and time that a client may consume. Exceeding a limit refuses the request or closes the connection.
  *
- * @param maxConnections open at once; a further one replaces the longest idle one, and is told 503 and closed if none is idle
+ * @param maxConnections the most open connections. A further one replaces the longest idle one, or gets 503 and is
+ *     closed if none is idle
  * @param idle how long a connection may wait between two requests
  */
 public record HttpLimits(int maxConnections, Duration idle, Head head, Body body, Response response) {
@@ -27,7 +28,7 @@ public record HttpLimits(int maxConnections, Duration idle, Head head, Body body
     /**
      * @param requestLineBytes a key of 1,024 bytes is 3,072 when percent-encoded, a presigned query some thousand more
      * @param bytes request line and headers together
-     * @param headers lines
+     * @param headers the most header lines
      * @param timeout from the first byte of a head, or from the connection's start, to the head's end
      */
     public record Head(int requestLineBytes, int bytes, int headers, Duration timeout) {}
@@ -58,9 +59,9 @@ public record HttpLimits(int maxConnections, Duration idle, Head head, Body body
     public record Leftover(long drainBytes, Duration drainTimeout, Duration lingerTimeout) {}
 
     /**
-     * @param bytesPerConnection handed over but not yet taken by the network; writers wait beyond
-     * @param window in which a client that is behind must take at least, while memory is short
-     * @param minBytesPerSecond as many bytes times the window's length
+     * @param bytesPerConnection the most bytes handed over but not yet taken by the network; writers wait beyond that
+     * @param window the period over which a lagging client's rate is measured
+     * @param minBytesPerSecond the least rate in that period while memory is short
      */
     public record Response(int bytesPerConnection, Duration window, long minBytesPerSecond) {}
 

@@ -84,7 +84,7 @@ public final class HttpServer implements AutoCloseable, Measured {
     private final BooleanSupplier shortOfMemory;
 
     /**
-     * @param name of its threads
+     * @param name the name of the server's threads
      * @param ports at least one
      * @param tls the certificates of the secure ports; empty if there are none
      * @param proxies the addresses of load balancers, which say by the PROXY protocol whose connections they are

@@ -40,7 +40,7 @@ final class KeyMatch {
             signature.update(text);
             return signature.verify(signed);
         } catch (GeneralSecurityException e) {
-            return false; // of another kind, or length
+            return false; // the keys differ in kind or length
         }
     }
 

@@ -49,7 +49,7 @@ final class OutboundSink implements ResponseSink {
     private volatile long wakeBytes;
 
     /**
-     * @param length of the body, or -1 if unknown
+     * @param length the body's length, or -1 if unknown
      * @param bodiless whether the response has a body only in name (HEAD, 304)
      */
     OutboundSink(

@@ -5,8 +5,8 @@ package io.coffer.gateway.core.http;
  * so non-ASCII bytes are preserved.
  *
  * @param target origin form in visible ASCII, percent-encoding untouched ({@code /bucket/key?versionId=x})
- * @param minorVersion of HTTP/1: 0 or 1
- * @param length of the body; 0 for none, -1 for chunked transfer coding
+ * @param minorVersion the minor version of HTTP/1: 0 or 1
+ * @param length the body's length; 0 for none, -1 for chunked transfer coding
  * @param keepAlive whether the client would use the connection again
  * @param expectContinue whether the client waits for 100 before it sends the body
  */

@@ -2,7 +2,7 @@ package io.coffer.gateway.core.json;
 
 import org.jspecify.annotations.Nullable;
 
-/** What was read isn't JSON, or says something twice. Carries no stack trace. */
+/** The input is not JSON, or has a duplicate member. Carries no stack trace. */
 public final class JsonException extends Exception {
     private static final long serialVersionUID = 1L;
 

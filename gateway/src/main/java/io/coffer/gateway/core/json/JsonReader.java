@@ -129,7 +129,7 @@ public final class JsonReader {
         return JsonException.malformed(unseen == null ? LookAlikes.place(text, at) + " isn't well-formed" : unseen);
     }
 
-    /** What is at a place, if people don't see it. */
+    /** Describes the character at a position if it is invisible or looks like another. */
     private static @Nullable String unseen(String text, int at) {
         char c = text.charAt(at);
         if (c < ' ') {

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a web server answered. */
+/** The response of a web server. */
 public final class WebAnswer {
     private final int status;
     private final Map<String, String> headers;

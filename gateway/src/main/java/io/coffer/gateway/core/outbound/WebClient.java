@@ -32,7 +32,7 @@ public final class WebClient {
     private final int maxAnswerBytes;
 
     /**
-     * @param timeout of a whole call
+     * @param timeout the timeout of a whole call
      * @param maxAnswerBytes the longest body that is accepted
      */
     public WebClient(OutboundGuard guard, Trust trust, Duration timeout, int maxAnswerBytes) {

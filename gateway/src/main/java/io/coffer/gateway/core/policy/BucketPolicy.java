@@ -95,7 +95,9 @@ public final class BucketPolicy {
                 : List.of();
     }
 
-    /** Of the statements that allow a request, the one that names its principal most closely. Parameters as for {@link #denial}. */
+    /**
+     * Finds the allowing statement that names the request's principal most closely. Parameters as for {@link #denial}.
+     */
     public Grant grant(Question question, boolean own) throws RequestException {
         return isAbout(question)
                 ? statements.grant(asSeen(question, own), Match.Source.BUCKET, qualifiedName)

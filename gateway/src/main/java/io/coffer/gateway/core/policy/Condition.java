@@ -14,7 +14,7 @@ record Condition(Operator operator, Quantifier quantifier, boolean optional, Con
     private static final String ALL_VALUES = "ForAllValues:";
     private static final String ANY_VALUE = "ForAnyValue:";
 
-    /** Of a key with several values, which of them must satisfy the operator. */
+    /** Decides which values of a multivalued key must satisfy the operator. */
     enum Quantifier {
         NONE,
         ALL,

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /**
  * A key of a condition or a variable: what of a request it asks for. Names are compared without regard to case.
  *
- * @param parameter what follows the name, for keys that ask for one tag of several; else empty
+ * @param parameter the suffix after the name, for keys that ask for one tag of several; otherwise empty
  */
 public record ConditionKey(Name name, String parameter) {
     /** The longest key of a tag, in characters. */
@@ -17,7 +17,7 @@ public record ConditionKey(Name name, String parameter) {
 
     private static final Pattern OTHER_FORM = Pattern.compile("[^\\s:]{1,255}:\\S(?:.{0,510}\\S)?");
 
-    /** What a key's name says about it beside its meaning. */
+    /** A property of a condition key, apart from its meaning. */
     private enum Trait {
         PLAIN,
         /** It ends with {@code /} and the key of a tag. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The one place where policies of all kinds are combined into a decision. Stateless.
  *
  * <ol>
- *   <li>What any policy denies is denied.
+ *   <li>An explicit deny in any policy wins.
  *   <li>A key's own policy has to allow the request, whatever else does.
  *   <li>The principal's side allows a request if an identity policy, the boundary and a session policy all do, as far as it has the last
  *       two. An account's root needs no identity policy.
@@ -69,8 +69,8 @@ public final class Evaluator {
      * Decides about any action as a real request would be decided about, except that access control lists and public-access blocks are not
      * looked at.
      *
-     * @param policy of the bucket that the ARN names; null for none
-     * @param owner of the resource; null for the account that the ARN names, or else the principal's
+     * @param policy the policy of the bucket that the ARN names; null for none
+     * @param owner the resource's owner; null for the account that the ARN names, or else the principal's
      */
     public static Verdict simulate(
             Principal who,

@@ -16,7 +16,7 @@ public final class GivenFacts implements PolicyFacts {
     private final Principal who;
     private final @Nullable AccountId owner;
 
-    /** @param owner of the resource; null when it is not known */
+    /** @param owner the resource's owner; null if it is not known */
     GivenFacts(Map<String, List<String>> given, Principal who, @Nullable AccountId owner) {
         this.given = inLowerCase(given);
         this.who = who;

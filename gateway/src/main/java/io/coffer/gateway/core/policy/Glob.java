@@ -55,7 +55,8 @@ final class Glob {
      * For each way in which a text can be the beginning of a match, one rest that completes it.
      *
      * @param anyCase so many characters at the beginning match in either case
-     * @param filling what stands for the first {@code *} in a rest; its first character stands for the other wildcards
+     * @param filling the text that replaces the first {@code *} in a rest; its first character replaces the other
+     *     wildcards
      */
     List<String> rests(String start, int anyCase, String filling) {
         BitSet reached = new BitSet();

@@ -29,8 +29,8 @@ public final class KeySamples {
 
     /**
      * @param everything the bucket, with the prefix as its key
-     * @param policy of the bucket; null if it has none
-     * @param facts of the request, which fill the variables of policies
+     * @param policy the bucket's policy; null if it has none
+     * @param facts the request's facts, which fill the variables of policies
      * @throws RequestException AccessDenied if the policies name too many resources under the prefix
      */
     public static Set<String> under(

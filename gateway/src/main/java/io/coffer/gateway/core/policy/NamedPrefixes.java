@@ -18,8 +18,8 @@ public final class NamedPrefixes {
     /**
      * The empty prefix, and the fixed beginnings of the keys and the {@code s3:prefix} values in statements that allow.
      *
-     * @param policy of the bucket; null if it has none
-     * @param facts of the request, which fill the variables of policies
+     * @param policy the bucket's policy; null if it has none
+     * @param facts the request's facts, which fill the variables of policies
      */
     public static SortedSet<String> in(
             Resource.InS3 bucket, Rights rights, @Nullable BucketPolicy policy, PolicyFacts facts)

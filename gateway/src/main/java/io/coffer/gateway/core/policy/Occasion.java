@@ -24,7 +24,7 @@ public record Occasion(InetAddress address, long millis) {
      * as a text, for which no samples can stand.
      *
      * @param actions only statements about these count
-     * @param policy of the bucket; null if it has none
+     * @param policy the bucket's policy; null if it has none
      * @param range null for all addresses
      */
     public static List<Occasion> samples(

@@ -21,7 +21,10 @@ final class PolicyDocument {
     /** How MinIO spells {@code Id} in identity policies. */
     private static final String MINIO_ID = "ID";
 
-    /** What a policy is attached to, which decides what its statements must and may hold. */
+    /**
+     * The kind of thing that a policy is attached to, which decides the required and permitted elements of its
+     * statements.
+     */
     enum Kind {
         BUCKET,
         IDENTITY,

@@ -4,9 +4,12 @@ import io.coffer.gateway.core.error.RequestException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What conditions ask of a request. May look things up, and so block; a fact that nobody asks for costs nothing. */
+/**
+ * Supplies a request's values for condition keys. May look things up, and so block; a fact that nobody asks for costs
+ * nothing.
+ */
 public interface PolicyFacts {
-    /** The value of a key; null when the request has none. Of a key with several values, the first. */
+    /** The value of a key; null when the request has none. For a multivalued key, it is the first. */
     @Nullable
     String value(ConditionKey key) throws RequestException;
 

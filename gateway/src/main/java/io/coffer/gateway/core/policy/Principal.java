@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who makes a request, as policies name it and as their conditions see it. Immutable.
+ * The sender of a request, as policies name it and as their conditions see it. Immutable.
  *
  * <p>A {@code path} begins and ends with a slash. A {@code context} holds further values for conditions, such as {@code jwt:sub},
  * {@code ldap:groups} or {@code aws:TokenIssueTime}. It cannot replace what the principal itself says, such as {@code aws:username}. The
@@ -56,7 +56,7 @@ public sealed interface Principal {
      * Somebody who has assumed a role.
      *
      * @param canonicalId the account's
-     * @param tags of the role and of the session
+     * @param tags the tags of the role and of the session
      */
     record RoleSession(
             AccountId account,

@@ -5,11 +5,14 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketName;
 import org.jspecify.annotations.Nullable;
 
-/** What an action is done to. Buckets and objects are kept as their names, so that no ARN is put together for an S3 request. */
+/**
+ * The resource of an action. Buckets and objects are kept as their names, so that no ARN is put together for an S3
+ * request.
+ */
 public sealed interface Resource {
     String S3_PREFIX = "arn:aws:s3:::";
 
-    /** What ListBuckets acts on. */
+    /** The resource of ListBuckets. */
     Resource ALL_BUCKETS = new InS3("*", null);
 
     /**
@@ -25,7 +28,7 @@ public sealed interface Resource {
          * A bucket or object as the policies of a sender name it. The bucket of another tenant is {@code tenant:name} there, so that nothing that
          * was meant for the sender's own bucket of that name holds for it.
          *
-         * @param tenant of the sender; empty for none
+         * @param tenant the sender's tenant; empty for none
          */
         public static InS3 of(Bucket bucket, @Nullable String key, String tenant) {
             return new InS3(bucket.nameIn(tenant), key, bucket.anyCase());

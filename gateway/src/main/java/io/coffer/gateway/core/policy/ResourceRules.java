@@ -3,7 +3,10 @@ package io.coffer.gateway.core.policy;
 import io.coffer.gateway.core.error.RequestException;
 import org.jspecify.annotations.Nullable;
 
-/** What the owner of a resource says about a request. The {@link Evaluator} asks only for what decides, since answers may cost a lookup. */
+/**
+ * The rules that a resource's owner has set. The {@link Evaluator} asks only the questions that affect its decision,
+ * since answers may cost a lookup.
+ */
 public interface ResourceRules {
     /** The statement of the resource's policy that denies the request; null when none does. */
     @Nullable
@@ -17,7 +20,7 @@ public interface ResourceRules {
         return false;
     }
 
-    /** Of all that allows the request, what names the principal most closely. */
+    /** Finds the grant that allows the request and names the principal most closely. */
     Grant grant(Question question) throws RequestException;
 
     /** Why {@link #grant} last found nothing, for people. */

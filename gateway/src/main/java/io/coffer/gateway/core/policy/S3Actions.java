@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     condition keys for Amazon S3</a>
  */
 public final class S3Actions {
-    /** What an action acts on. */
+    /** The kind of resource that an action applies to. */
     public enum Scope {
         /** Nothing that a bucket policy could name. */
         SERVICE,
@@ -76,7 +76,7 @@ public final class S3Actions {
         }
     }
 
-    /** What an action acts on; null for what isn't one. */
+    /** The scope of an action; null for an unknown action. */
     public static @Nullable Scope scope(String action) {
         return SCOPES.get(action);
     }

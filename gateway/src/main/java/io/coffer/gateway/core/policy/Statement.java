@@ -89,7 +89,10 @@ record Statement(
                 && resources.stream().allMatch(ResourcePattern::isInS3);
     }
 
-    /** What is allowed but for a value that the request doesn't have isn't allowed: nobody could say which it is. */
+    /**
+     * An Allow whose NotResource has a variable that the request lacks allows nothing, because its exception is
+     * unknown.
+     */
     private boolean saysWhatItExcepts(PolicyFacts facts) throws RequestException {
         if (!allows || !exceptResources) {
             return true;

@@ -48,7 +48,7 @@ final class StatementReader {
         this.syntax = new Template.Syntax(true, variables, kind != PolicyDocument.Kind.BUCKET);
     }
 
-    /** @param number of the statement in its policy, from 1 */
+    /** @param number the statement's position in its policy, from 1 */
     Statement read(Json json, int number) throws RequestException {
         Map<String, Json> members = members(json);
         for (String name : members.keySet()) {

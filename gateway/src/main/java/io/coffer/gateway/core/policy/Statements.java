@@ -43,7 +43,7 @@ record Statements(List<Statement> denials, List<Statement> permissions) {
         return found;
     }
 
-    /** Of the statements of a resource's policy that allow the request, the first that names the principal most closely. */
+    /** Finds the first allowing statement of a resource's policy that names the principal most closely. */
     Grant grant(Question question, Match.Source source, String policy) throws RequestException {
         Grant best = Grant.NONE;
         for (Statement statement : permissions) {

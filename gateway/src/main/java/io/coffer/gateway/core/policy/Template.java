@@ -25,12 +25,12 @@ final class Template {
         /** Characters, and {@link Glob}'s wildcards. */
         record Fixed(List<Integer> tokens) implements Piece {}
 
-        /** @param otherwise what is taken when the request has no value; null to match nothing then */
+        /** @param otherwise the default if the request has no value; null to match nothing in that case */
         record Variable(ConditionKey key, @Nullable String otherwise) implements Piece {}
     }
 
     /**
-     * What a template may hold beside characters.
+     * The special syntax that a template may contain.
      *
      * @param anyService whether variables may be keys of any service
      */

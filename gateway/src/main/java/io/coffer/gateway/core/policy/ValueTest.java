@@ -9,7 +9,10 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** One of a condition's values, ready to be compared with what a request has. What can't be compared isn't equal. */
+/**
+ * One of a condition's values, ready to be compared with a request's value. Values that cannot be compared are not
+ * equal.
+ */
 sealed interface ValueTest {
     record Equals(Template template) implements ValueTest {}
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** What the {@link Evaluator} says of a question, and why. Immutable. */
+/** The {@link Evaluator}'s decision on a question, with its reason. Immutable. */
 public final class Verdict {
     private final Outcome outcome;
     private final String action;

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operation answers; the pipeline adds request ids, Server and Date.
+ * The response of an operation; the pipeline adds request ids, Server and Date.
  *
  * @param refusedPart for the audit log: why a part of the request was refused although the request succeeded; null if none was
  */

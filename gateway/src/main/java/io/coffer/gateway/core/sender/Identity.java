@@ -7,7 +7,7 @@ import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.gateway.core.policy.Principal;
 import io.coffer.gateway.core.policy.Rights;
 
-/** Who sent a request. */
+/** The sender of a request. */
 public sealed interface Identity {
     Identity ANONYMOUS = new Anonymous();
 
@@ -28,7 +28,7 @@ public sealed interface Identity {
      * The holder of an access key that signed the request.
      *
      * @param account that answers for the holder, and owns what it creates
-     * @param principal who the holder is to policies
+     * @param principal the holder as policies see it
      * @param rights the policies that the holder brings along
      */
     record Signed(Account account, String accessKey, Principal principal, Rights rights, Standing standing)

@@ -4,10 +4,10 @@ import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.OperatorRole;
 
 /**
- * What kind of key signed a request, and what follows from that beside its policies.
+ * The kind of key that signed a request, and the rights that follow from it apart from its policies.
  *
  * @param operator the holder's role in the admin interface. It counts only with the holder's own key or login, so it is {@code NONE} otherwise
- * @param lineage what a session that this key begins depends on
+ * @param lineage the lineage of any session that this key begins
  */
 public record Standing(Kind kind, OperatorRole operator, Lineage lineage) {
     public enum Kind {

@@ -6,7 +6,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one level says: a profile, and single switches that go before it. It is stored as lines of {@code name=value}.
+ * The settings of one level: a profile, and single switches that override it. It is stored as lines of
+ * {@code name=value}.
  *
  * @param profile {@code nhn} for the newest version of that profile, {@code nhn@1} for that version; empty for none
  * @param switches values by the names of their switches, both in their canonical spelling
@@ -45,7 +46,7 @@ public record Layer(String profile, Map<String, String> switches) {
         return of(values);
     }
 
-    /** @param values of switches, and of {@link #PROFILE_KEY} */
+    /** @param values the values of switches and of {@link #PROFILE_KEY}, by name */
     static Layer of(Map<String, String> values) {
         Map<String, String> switches = new TreeMap<>(values);
         String profile = switches.remove(PROFILE_KEY);
@@ -83,7 +84,7 @@ public record Layer(String profile, Map<String, String> switches) {
         return new Layer(other, switches);
     }
 
-    /** What this says and the other one does not. */
+    /** The settings of this layer that differ from the other's. */
     public Layer changedFrom(Layer other) {
         Map<String, String> changed = new TreeMap<>(switches);
         changed.entrySet().removeAll(other.switches.entrySet());

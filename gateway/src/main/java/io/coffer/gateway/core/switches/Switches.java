@@ -23,7 +23,7 @@ public final class Switches {
      *
      * @param level that has set it; null for the default
      * @param profile the exact name of the profile that has set it; empty otherwise
-     * @param beneath what holds again when that profile is replaced
+     * @param beneath the position that applies again when that profile is replaced
      */
     public record Position<T>(
             Switch<T> of,

@@ -33,7 +33,7 @@ public record AccessControlPolicy(String owner, AccessControlList acl) {
                 owner, new AccessControlList(List.of(new Grant(new Grantee.User(owner), Permission.FULL_CONTROL))));
     }
 
-    /** What a client asks for, and as whose. */
+    /** The grants that a client requests, and the owner that it names. */
     public record Asked(String owner, AclRequest.Grants grants) {}
 
     /** MalformedACLError for what is no list of at most {@link AccessControlList#MAX_GRANTS} grants. */
@@ -100,7 +100,7 @@ public record AccessControlPolicy(String owner, AccessControlList acl) {
         return new AccessControlPolicy(stored.owner(), new AccessControlList(grants));
     }
 
-    /** Who is meant by a name that was stored, which is never an e-mail address. */
+    /** Resolves a stored grantee name, which is never an e-mail address. */
     public static Grantee grantee(GranteeName name) throws RequestException {
         return switch (name) {
             case GranteeName.CanonicalId(String id) -> new Grantee.User(id);

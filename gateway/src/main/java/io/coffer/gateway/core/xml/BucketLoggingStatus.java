@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where the access log of a bucket is delivered.
  *
- * @param grants what others may do with each object of the log
+ * @param grants the grants that each object of the log gets
  * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/API_PutBucketLogging.html">S3: PutBucketLogging</a>
  */
 public record BucketLoggingStatus(String targetBucket, String targetPrefix, List<NamedGrant> grants, KeyFormat format) {
@@ -99,7 +99,7 @@ public record BucketLoggingStatus(String targetBucket, String targetPrefix, List
         grants = List.copyOf(grants);
     }
 
-    /** What a client asks for; empty if it switches logging off. */
+    /** Parses a client's document; empty if it switches logging off. */
     public static Optional<BucketLoggingStatus> parse(ByteBuffer document) throws RequestException {
         XmlElement enabled =
                 XmlElement.parse(document, ROOT).only(Set.of(ENABLED)).child(ENABLED);

@@ -22,7 +22,7 @@ final class ChecksumXml {
     /**
      * The checksum of an object: value and type.
      *
-     * @param parts of the object; a composite checksum ends in their number
+     * @param parts the object's number of parts, which a composite checksum has as a suffix
      */
     static void writeObject(XmlWriter xml, @Nullable StoredChecksum checksum, int parts) {
         if (checksum != null && xml.showsChecksums()) {

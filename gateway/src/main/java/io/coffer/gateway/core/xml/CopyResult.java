@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The answer of CopyObject and UploadPartCopy.
  *
  * @param etag without quotes
- * @param checksum of all the bytes that were copied
+ * @param checksum the checksum of all copied bytes
  */
 public record CopyResult(
         String etag, long modifiedMillis, @Nullable StoredChecksum checksum) {

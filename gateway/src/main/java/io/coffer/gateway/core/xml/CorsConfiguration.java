@@ -140,7 +140,7 @@ public record CorsConfiguration(List<Rule> rules) {
             String text = SavedText.strip(child.text());
             // An empty origin is no web site's, and the first thing that Terraform sends where none is configured.
             boolean missing = text.isEmpty() && !name.equals(ORIGIN);
-            // What isn't one visible word could break the header that it is told in.
+            // Spaces and control characters could break the response header that carries the text.
             boolean word = text.chars().allMatch(c -> c > ' ' && c != 0x7f);
             if (!word && name.equals(EXPOSED)) {
                 throw refused(EXPOSED + " \"" + text + "\" contains invalid character.");

@@ -13,14 +13,14 @@ public record DeleteResult(List<Outcome> outcomes) {
         outcomes = List.copyOf(outcomes);
     }
 
-    /** What became of one object. */
+    /** The outcome for one object. */
     public sealed interface Outcome {
         /**
          * It is deleted.
          *
          * @param versionId the version that was asked for; null for none
          * @param deleteMarker whether a marker was made or deleted
-         * @param deleteMarkerVersionId of that marker
+         * @param deleteMarkerVersionId the version id of that marker
          */
         record Deleted(
                 String key,

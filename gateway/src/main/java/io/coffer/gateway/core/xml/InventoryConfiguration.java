@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One inventory of a bucket. It is answered as it was given, because tools compare the two. Its components are also stored, by their names.
  *
- * @param prefix of the keys that are listed; null if there is no filter
+ * @param prefix the prefix of the listed keys; null if there is no filter
  * @param fields the optional fields, in the client's order
  * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/API_PutBucketInventoryConfiguration.html">S3: PutBucketInventoryConfiguration</a>
  */
@@ -66,7 +66,7 @@ public record InventoryConfiguration(
     }
 
     /**
-     * Where the reports go. What the client has left out is null.
+     * Where the reports go. Elements that the client has omitted are null.
      *
      * @param encrypted whether the configuration names an encryption, in place of the bucket's default
      * @param keyId the key for SSE-KMS; null for SSE-S3

@@ -68,7 +68,10 @@ public record LifecycleConfiguration(List<LifecycleRule> rules) {
         return new LifecycleConfiguration(rules);
     }
 
-    /** Of rules without filters no two with the same action may cover one key. A prefix of another is one of its successor in order. */
+    /**
+     * No two rules without filters that have the same action may cover one key. It is enough to compare each prefix
+     * with its successor in sorted order.
+     */
     private static void requireApart(List<LifecycleRule> rules, String action, Predicate<LifecycleRule> acts)
             throws RequestException {
         List<String> prefixes = rules.stream()

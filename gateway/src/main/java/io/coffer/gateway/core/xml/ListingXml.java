@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What the listings of a bucket have in common: names that may be url-encoded, owners, common prefixes. */
+/** Writes the elements common to a bucket's listings: names that may be URL-encoded, owners and common prefixes. */
 final class ListingXml {
     private static final String STORAGE_CLASS = "x-amz-storage-class";
     private static final Pattern ELEMENT_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9._-]*");

@@ -5,7 +5,7 @@ import io.coffer.gateway.core.error.RequestException;
 import java.nio.ByteBuffer;
 import java.util.Set;
 
-/** A public-access block as a document. What isn't said is off. */
+/** A public-access block as a document. Omitted flags are off. */
 public record PublicAccessBlockConfiguration(PublicAccessBlock block) {
     private static final String ROOT = "PublicAccessBlockConfiguration";
     private static final String BLOCK_ACLS = "BlockPublicAcls";

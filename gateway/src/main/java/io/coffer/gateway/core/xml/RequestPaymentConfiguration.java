@@ -5,7 +5,7 @@ import io.coffer.gateway.core.error.RequestException;
 import java.nio.ByteBuffer;
 import java.util.Set;
 
-/** Who pays for requests, which here can only be the bucket's owner: no request is billed to anybody. */
+/** The payer of requests, which here can only be the bucket's owner: no request is billed. */
 public final class RequestPaymentConfiguration {
     private static final String ROOT = "RequestPaymentConfiguration";
     private static final String PAYER = "Payer";

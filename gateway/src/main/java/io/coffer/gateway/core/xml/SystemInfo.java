@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
  * {@code system.xml} of Veeam's Smart Object Storage API, version 1.0. Text is in quotation marks, as that software wants it; what differs
  * from its defaults could be recommended, and nothing does.
  *
- * @param model what it shows for the store
+ * @param model the model name that Veeam shows for the store
  */
 public record SystemInfo(String model, boolean tellsCapacity) {
     private static final String VERSION = "\"1.0\"";

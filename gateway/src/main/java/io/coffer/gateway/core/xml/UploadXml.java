@@ -3,7 +3,7 @@ package io.coffer.gateway.core.xml;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.upload.Upload;
 
-/** What documents say about an upload in progress. */
+/** Writes the XML elements that describe an upload in progress. */
 final class UploadXml {
     private UploadXml() {}
 

@@ -48,7 +48,7 @@ public record WebsiteConfiguration(
     private static final Pattern HOST_FORM = Pattern.compile("[\\w.\\[\\]:-]{1,261}(?<!:)(/[!-~]{0,1024})?");
 
     /**
-     * Where visitors are sent. What is null stays as it is in their request.
+     * Where visitors are sent. A null component leaves that part of their request unchanged.
      *
      * @param code null for 301
      */

@@ -111,7 +111,7 @@ final class XmlElement {
                 throw malformed();
             }
             int offset = text.indexOf(stripped) + location.getCharacterOffset();
-            // What is wrong with a tag is noticed behind it.
+            // The parser notices an error in a tag only after the tag.
             String unseen = LookAlikes.find(text, text.lastIndexOf('<', Math.max(0, offset - 1)), offset + 1);
             throw malformed(unseen == null ? LookAlikes.place(text, offset) + " isn't well-formed" : unseen);
         }

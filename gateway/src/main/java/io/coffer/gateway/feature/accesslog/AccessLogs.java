@@ -67,7 +67,7 @@ public final class AccessLogs implements AccessLog, Measured {
     private volatile @Nullable Spool spool;
 
     /**
-     * What access logs stand on.
+     * The dependencies of access logs.
      *
      * @param random a source for the calling thread
      */

@@ -63,7 +63,7 @@ final class Backlog {
         this.ledger = ledger;
     }
 
-    /** @param day of the request, in days since 1970 */
+    /** @param day the day of the request, in days since 1970 */
     synchronized void add(byte[] line, long day) {
         // A route that has used up its share of the disk must not go on to fill the memory that all routes share.
         boolean overShare = diskBytes + Spool.cost(line.length) > ledger.room().diskBytesOfBucket();

@@ -29,7 +29,7 @@ record LogRoute(String source, AccountId owner, String region, BucketLoggingStat
         return logging.status();
     }
 
-    /** What all keys of the log begin with. */
+    /** The prefix of all keys of the log. */
     String prefix() {
         BucketLoggingStatus status = status();
         return status.targetPrefix()

@@ -89,7 +89,7 @@ final class LogStream {
         return current != null && (last || clock.millis() >= current.dueMillis());
     }
 
-    /** Stores all batches, and completes the object if it is due. What fails is tried again later. */
+    /** Stores all batches, and completes the object if it is due. A failed step is retried later. */
     void ship(boolean last) {
         try {
             while (backlog.isBehind()) {

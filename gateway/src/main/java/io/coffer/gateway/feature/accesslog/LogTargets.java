@@ -237,7 +237,7 @@ final class LogTargets {
     }
 
     private boolean countsGrants(Bucket target) throws RequestException {
-        return AccessLists.count(target, switches.ofBucket(target));
+        return AccessLists.aclsApply(target, switches.ofBucket(target));
     }
 
     private Bucket find(String name, String tenant) throws RequestException {

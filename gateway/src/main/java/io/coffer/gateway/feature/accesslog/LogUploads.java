@@ -71,7 +71,7 @@ final class LogUploads {
     /**
      * Begins an object.
      *
-     * @param day of its first line, in days since 1970
+     * @param day the day of its first line, in days since 1970
      * @throws RequestException InvalidTargetBucketForLogging if the target does not take the log; another error if it may later
      */
     Open begin(LogRoute route, long day, long dueMillis) throws RequestException {

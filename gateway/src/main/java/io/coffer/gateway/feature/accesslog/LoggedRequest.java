@@ -6,8 +6,8 @@ import io.coffer.gateway.core.sender.Identity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a line of an access log says about one request. The texts are given as the client sent them: the log escapes them and hides
- * the credentials in them.
+ * The fields of one request's line in an access log. The texts are given as the client sent them: the log escapes them
+ * and hides the credentials in them.
  *
  * @param operation as Amazon names it in logs, such as {@code REST.GET.OBJECT}
  * @param key decoded; null for a request that is about no object
@@ -29,7 +29,7 @@ public record LoggedRequest(
     public record Origin(RequestHead head, ClientInfo peer, long arrivedMillis, String requestId, String hostId) {}
 
     /**
-     * Who sent a request.
+     * The sender of a request.
      *
      * @param aclRequired whether only an access control list allowed the request, or the request set one
      */
@@ -41,8 +41,8 @@ public record LoggedRequest(
      * How a request was answered.
      *
      * @param errorCode null if the request succeeded
-     * @param bytesSent of the body
-     * @param objectSize of the whole object, or {@link #UNKNOWN}
+     * @param bytesSent the bytes of the body that were sent
+     * @param objectSize the size of the whole object, or {@link #UNKNOWN}
      * @param totalNanos from the arrival of the request to the last byte of the answer
      * @param turnAroundNanos from the last byte of the request to the first byte of the answer, or {@link #UNKNOWN}
      * @param versionId that the request names; null for none

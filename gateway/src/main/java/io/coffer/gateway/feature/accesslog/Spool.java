@@ -31,7 +31,7 @@ final class Spool {
     private static final int VERSION = 1;
     private static final String ENDING = ".lines";
 
-    /** What a file takes on a disk at least. Counting it bounds the number of files as well. */
+    /** The least space that a file takes on a disk. Counting it bounds the number of files as well. */
     private static final int BLOCK_BYTES = 4096;
 
     /** A batch and its route are far shorter. */
@@ -63,7 +63,7 @@ final class Spool {
         this.next = new AtomicLong(nowMillis << 16);
     }
 
-    /** What lines of this length count as in the bounds of the spool. */
+    /** The space that lines of this length are charged against the spool's limits. */
     static long cost(int length) {
         return (length / BLOCK_BYTES + 1L) * BLOCK_BYTES;
     }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The certificate of one name, and the progress towards its successor.
  *
  * @param retired whether the name is no longer wanted; it is kept until its expiry, so that adding it again costs no order
- * @param revision of the named value with the chain and the key; 0 before the first certificate
+ * @param revision the revision of the named value with the chain and the key; 0 before the first certificate
  * @param renewMillis the time from which a new certificate is due
  * @param waitMillis the time before which the authority is not asked about this name
  * @param failures since the last certificate

@@ -53,7 +53,7 @@ public final class AlarmDelivery implements Measured {
      * One destination on one gateway.
      *
      * @param sentMillis when it last accepted a message of this process; 0 if it has not
-     * @param failure of the last attempt; empty after a success
+     * @param failure the failure of the last attempt; empty after a success
      * @param standingIn whether the gateway cannot store the ledger, and takes part in elections
      * @param hasUnstored whether it has sent messages that the ledger lacks
      * @param announced the ids of the alarms that the destination knows, as far as this gateway can tell

@@ -18,8 +18,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What browsers are told on behalf of other web sites: answers to preflights, which nobody signs, and headers on what such a site asked
- * for, errors included. A request without an {@code Origin} costs nothing. Thread-safe.
+ * Implements CORS: it answers preflight requests, which are unsigned, and adds the headers to cross-origin responses,
+ * including errors. A request without an {@code Origin} costs nothing. Thread-safe.
  *
  * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/RESTOPTIONSobject.html">S3: OPTIONS object</a>
  */
@@ -156,7 +156,7 @@ public final class Cors {
     /** The same for a bucket that has these rules. */
     public static Headers headers(String method, Headers request, CorsConfiguration rules) {
         String origin = request.first(ORIGIN);
-        // Who names a method is told of that one, as by Amazon.
+        // If the request names a method in this header, the rule for that method applies, as at Amazon.
         String named = request.first(REQUEST_METHOD);
         CorsConfiguration.Rule rule =
                 origin == null ? null : rule(rules, origin, named == null ? method : named, List.of());

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one visitor of a delivery host may have of a bucket.
+ * The access of one visitor of a delivery host to a bucket.
  *
  * @param pass null where the bucket is public and the visitor has no link
  */

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What browsers and the caches on their way are told about an answer. */
+/** The caching headers of a response, for browsers and intermediate caches. */
 public sealed interface Caching {
     Caching NEVER = new Never();
 
@@ -15,7 +15,7 @@ public sealed interface Caching {
     void write(Map<String, String> stored, Headers.Builder response);
 
     /**
-     * What the object says about itself.
+     * Uses the caching headers that are stored with the object.
      *
      * @param otherwise the {@code Cache-Control} of objects that say nothing; empty for none
      */

@@ -26,7 +26,7 @@ public final class DeliveryAccess {
     private final KeyStore keys;
 
     /**
-     * What matters of the account that owns a bucket.
+     * The relevant properties of the account that owns a bucket.
      *
      * @param enabled false too if its tenant is disabled
      * @param blocksPublic whether its own public-access block is against public policies
@@ -88,7 +88,7 @@ public final class DeliveryAccess {
         }
     }
 
-    /** What an object of a bucket that is public still has to pass. */
+    /** The check that an object in a public bucket must still pass. */
     public Terms.Check checkOfPublic(Bucket bucket, Switches switches) {
         return new Audience(bucket, switches, this, null, 0);
     }

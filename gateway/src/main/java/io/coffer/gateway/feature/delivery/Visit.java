@@ -37,7 +37,7 @@ public final class Visit {
         return peer;
     }
 
-    /** What the visitor sees as {@code x-amz-request-id}. */
+    /** The request id, which the visitor sees as {@code x-amz-request-id}. */
     public String id() {
         return id;
     }

@@ -9,7 +9,7 @@ import io.coffer.gateway.core.host.HostMatch;
  * @param name as {@link DomainName} writes it
  * @param kind a delivery host or a website
  * @param bucket its qualified name
- * @param certificateRevision of the named value that has its certificate; 0 if it has none
+ * @param certificateRevision the revision of the named value that holds its certificate; 0 if it has none
  * @param certificateEndMillis 0 if it has none
  */
 public record Domain(

@@ -40,7 +40,7 @@ public final class DomainWatch {
     private volatile Map<String, HostMatch> hosts = Map.of();
     private volatile Map<String, Opened> certificates = Map.of();
 
-    /** Of the list that was last taken over completely. Guarded by the lock. */
+    /** The revision of the last list that was loaded completely. Guarded by the lock. */
     private long revision;
 
     /** The store's own names at that time. Guarded by the lock. */
@@ -59,7 +59,7 @@ public final class DomainWatch {
         return Job.every(JobKind.DOMAIN_WATCH, INTERVAL, this::load).abandonedAfter(Duration.ZERO);
     }
 
-    /** What each domain stands for, by its name. */
+    /** The target of each domain, by its name. */
     public Map<String, HostMatch> hosts() {
         return hosts;
     }
@@ -77,7 +77,9 @@ public final class DomainWatch {
         return certificateChanges.get();
     }
 
-    /** Takes over what is stored now, the switches that describe host names too. What fails is tried again at the next look. */
+    /**
+     * Loads the stored domains and the switches that describe host names. After a failure, the next call tries again.
+     */
     void look() {
         try {
             load();

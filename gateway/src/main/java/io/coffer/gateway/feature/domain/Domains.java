@@ -38,7 +38,7 @@ public final class Domains {
         this.clock = clock;
     }
 
-    /** What is in force in this gateway. */
+    /** The domains as this gateway currently serves them. */
     public DomainWatch watch() {
         return watch;
     }

@@ -20,20 +20,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a protection policy gives in a cluster that is whole.
+ * The capacity and durability that a protection policy gives in a healthy cluster.
  *
- * @param lacks what the cluster is too small for
+ * @param lacks the requirements for which the cluster is too small
  * @param outlook empty if it lacks anything
  */
 public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
     /**
      * @param rule how the members of a volume of large objects are spread
-     * @param diskBytes of all disks that serve
-     * @param metadataMembers of the smallest metadata group once it has grown; in a store of one process, the copies of the metadata
+     * @param diskBytes the size of all serving disks
+     * @param metadataMembers the size of the smallest metadata group once it has grown; in a single-node deployment,
+     *     the copies of the metadata
      * @param rebuildSeconds for a full disk
      * @param annualLoss the modelled probability that one object is lost within a year
      * @param leastDurable the part that decides that probability
-     * @param notes what an operator should know besides, in sentences
+     * @param notes further remarks for the operator, in sentences
      */
     public record Outlook(
             String rule,

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
  * The space of the disks that have not failed, and its forecast.
  *
  * @param usableBytes the size of the large objects that still fit under the configured protection
- * @param growthPerDay of the used bytes; empty while the history is too short
+ * @param growthPerDay the daily growth of the used bytes; empty while the history is too short
  * @param fullMillis when the disks will be full at that rate; 0 if not within ten years
  */
 public record Capacity(

@@ -3,7 +3,7 @@ package io.coffer.gateway.feature.inspect;
 /**
  * An S3 request that has been answered. Unknown texts are empty.
  *
- * @param time of its end
+ * @param time the time at which the request ended
  * @param why the reason for a refusal, as in the audit log
  * @param complete whether the whole response was sent
  */

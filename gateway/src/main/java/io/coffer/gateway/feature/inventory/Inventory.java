@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param orderedMillis when a report outside the schedule was asked for, which includes the first one; 0 if none is wanted
  * @param attempt the report that was begun and is not complete
- * @param failure of the last attempt; null after a complete report
+ * @param failure the failure of the last attempt; null after a complete report
  * @param last the last complete report
  * @param folderMinute the minute in the name of the newest manifest, which no later report may use again
  */
@@ -62,7 +62,7 @@ public record Inventory(
         }
     }
 
-    /** @param count of the attempts that have failed in a row */
+    /** @param count the number of consecutive failed attempts */
     public record Failure(long millis, int count, String message) {}
 
     /** @param manifest the key of {@code manifest.json} in the destination */

@@ -216,7 +216,7 @@ final class Report implements AutoCloseable {
     }
 
     /**
-     * Stores the failure and deletes the files. What cannot be done now is left to the next attempt.
+     * Stores the failure and deletes the files. Any step that fails now is left to the next attempt.
      *
      * @return whether the failure was stored, which it is not if the inventory has been changed or deleted
      */

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * The keys of an inventory's objects in its destination, in Amazon's layout.
  *
- * @param root what all of them begin with, including the last slash
+ * @param root their common prefix, including the last slash
  */
 record ReportKeys(String root) {
     private static final DateTimeFormatter FOLDER =

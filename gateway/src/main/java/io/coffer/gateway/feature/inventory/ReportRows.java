@@ -171,13 +171,13 @@ final class ReportRows {
     }
 
     private boolean hasOwnGrants() {
-        return AccessLists.count(bucket, switches) && switches.get(Switch.ACL_MODE) != AclMode.BUCKET_ONLY;
+        return AccessLists.aclsApply(bucket, switches) && switches.get(Switch.ACL_MODE) != AclMode.BUCKET_ONLY;
     }
 
     /** The grants that GetObjectAcl shows, as JSON in Base64. */
     private String grants(ObjectVersion version) throws RequestException {
         AccessControlList stored =
-                hasOwnGrants() ? version.attributes().acl() : AccessLists.count(bucket, switches) ? ofBucket : null;
+                hasOwnGrants() ? version.attributes().acl() : AccessLists.aclsApply(bucket, switches) ? ofBucket : null;
         AccessControlList acl =
                 stored == null ? AccessControlPolicy.ofOwner(owner(version)).acl() : stored;
         ObjectNode json = JsonMapper.shared()

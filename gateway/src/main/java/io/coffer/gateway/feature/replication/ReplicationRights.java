@@ -128,7 +128,7 @@ record ReplicationRights(
             actions.add("s3:PutObjectLegalHold");
         }
         if ((attributes.acl() != null || stamps.acl() != 0)
-                && site.lists().takes(to, site.switches().ofBucket(to), attributes.acl())) {
+                && site.lists().acceptsOnReplica(to, site.switches().ofBucket(to), attributes.acl())) {
             actions.add(stamps.acl() == 0 ? "s3:PutObjectAcl" : "s3:PutObjectVersionAcl");
         }
         return List.copyOf(actions);

@@ -37,7 +37,7 @@ final class GroupPass {
     private static final Logger LOG = LoggerFactory.getLogger(GroupPass.class);
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
-    /** What needs no context before what tells contexts. */
+    /** The tables that need no encryption context come before those that supply contexts. */
     private static final List<SealTable> ORDER =
             List.of(SealTable.PARTS, SealTable.PIECES, SealTable.OBJECTS, SealTable.VERSIONS, SealTable.UPLOADS);
 
@@ -113,7 +113,7 @@ final class GroupPass {
     /**
      * Renews what rows consist of in the context that these rows tell.
      *
-     * @param outer of what the rows are in, if they are in something
+     * @param outer the encryption of the enclosing version, if there is one
      * @return seals
      */
     private long renew(List<SealedContent> contents, @Nullable Encryption outer)

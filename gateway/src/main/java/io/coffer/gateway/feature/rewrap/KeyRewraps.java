@@ -20,8 +20,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * What is asked of rewraps, by operators and by whoever watches them. Any gateway can be asked, and one of them does the work ({@link
- * Rewrapper}). Thread-safe.
+ * The interface to rewraps for operators and monitoring. Any gateway can be asked, and one of them does the work
+ * ({@link Rewrapper}). Thread-safe.
  */
 public final class KeyRewraps {
     private final Parts parts;
@@ -34,9 +34,9 @@ public final class KeyRewraps {
     private final LongAdder renewed;
 
     /**
-     * What it stands on.
+     * The dependencies of rewraps.
      *
-     * @param rowsPerSecond of metadata that are looked at, at most
+     * @param rowsPerSecond the most metadata rows to scan in a second
      */
     public record Parts(
             MetadataService metadata,

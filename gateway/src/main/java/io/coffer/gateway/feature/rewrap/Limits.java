@@ -10,25 +10,30 @@ final class Limits {
     /** The entries for groups that the document keeps in full, at about 30 bytes each. Beyond them, finished rewraps and figures make room. */
     static final int MAX_GROUP_ENTRIES = 6000;
 
-    /** How often the driver notes how far it is, and so how much a successor does again. */
+    /** How often the driver stores its progress, which bounds the work that a successor repeats. */
     static final Duration NOTE_PERIOD = Duration.ofSeconds(2);
 
-    /** How long a driver may be silent: above what one step takes while a metadata group has no leader. */
+    /** How long a driver may be silent. It exceeds the time of one step while a metadata group has no leader. */
     static final Duration LEASE = Duration.ofSeconds(30);
 
-    /** How often a gateway looks whether there is something to do, or whether a driver is silent. */
+    /** How often a gateway checks for new work and for a silent driver. */
     static final Duration LOOK_PERIOD = Duration.ofSeconds(10);
 
-    /** Before the groups are listed for the last time: above the age of what gateways recall of the key store. */
+    /**
+     * The pause before the groups are listed for the last time. It exceeds the age of the gateways' cached key store.
+     */
     static final Duration SETTLING = Duration.ofSeconds(2);
 
-    /** Before a step that failed is tried again. */
+    /** The pause before a failed step is retried. */
     static final Duration RETRY_PAUSE = Duration.ofSeconds(10);
 
-    /** Before a pass that follows one which replaced nothing of what it found. */
+    /** The pause after a pass that found outdated seals and replaced none. */
     static final Duration FRUITLESS_PAUSE = Duration.ofMinutes(1);
 
-    /** Passes that replace nothing until somebody must look: above what removed versions wait for their readers, which is 15 minutes. */
+    /**
+     * The fruitless passes after which an operator must intervene. They outlast the 15 minutes for which removed
+     * versions wait for their readers.
+     */
     static final int MAX_FRUITLESS = 20;
 
     /** Pages per second at most, each of at most {@link io.coffer.common.metadata.Query#MAX_PAGE} rows. */

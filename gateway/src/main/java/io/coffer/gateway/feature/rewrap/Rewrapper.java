@@ -45,7 +45,7 @@ final class Rewrapper implements Step {
     private final Self self;
     private final Ticker ticker;
 
-    /** What others' rewraps were last seen to be at. */
+    /** The last observed progress of the rewraps that other gateways drive. */
     private final Map<UUID, Seen> seen = new HashMap<>();
 
     private @Nullable Drive drive;
@@ -54,7 +54,7 @@ final class Rewrapper implements Step {
     private Duration delay = Duration.ZERO;
 
     /**
-     * Who it is.
+     * This driver's id, wake-up signal and counters.
      *
      * @param asked released when there is something to do
      */
@@ -336,7 +336,7 @@ final class Rewrapper implements Step {
         return fitting;
     }
 
-    /** Of metadata, but for the system group. A store of one process has none in its map. */
+    /** The bucket groups. A store of one process has none in its map. */
     private List<GroupId> groups() throws RequestException {
         List<GroupId> groups = parts.maps().refresh().groups().keySet().stream()
                 .filter(group -> !group.isSystem())

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /**
  * The usage of one subject in a report, or of one interval in a series. Names and ids are empty below the subject's level, and in a series.
  *
- * @param start of the period or the interval, in ISO 8601
+ * @param start the start of the period or the interval, in ISO 8601
  * @param tenant also empty for accounts without a tenant
  * @param storedBytes at the end, like {@code objects}
  * @param byteHours by protection policy: the sum of the stored bytes at the end of each hour

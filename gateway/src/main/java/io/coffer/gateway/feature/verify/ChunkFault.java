@@ -12,7 +12,7 @@ import io.coffer.common.cluster.Node;
  * @param node the name of the disk's node
  */
 public record ChunkFault(int index, State state, String node, String diskId, String path) {
-    /** What is wrong with it. */
+    /** The kind of fault. */
     public enum State {
         /** The disk answered that it does not have the chunk. */
         MISSING,

@@ -3,7 +3,7 @@ package io.coffer.gateway.feature.verify;
 import java.util.Objects;
 
 /**
- * What is wrong with an object, as far as it has been checked.
+ * The damage found in an object so far.
  *
  * @param worst the extent that decides the object's verdict
  * @param offset where that extent's bytes begin in the object

@@ -119,7 +119,7 @@ final class Disks {
         return new ChunkException(ChunkError.UNAVAILABLE, "disk " + disk + " gives no answer", why);
     }
 
-    /** What a refused read says about the chunk. */
+    /** The chunk's state, as a failed read implies it. */
     static State stateAfter(ChunkException refusal) {
         return switch (refusal.error()) {
             case NOT_FOUND -> State.MISSING;

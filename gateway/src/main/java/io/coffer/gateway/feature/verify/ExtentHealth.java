@@ -9,7 +9,7 @@ import java.util.Objects;
  *
  * @param spare how many more chunks may be lost; negative if that many are lacking to read it
  * @param mayReturn whether a lost extent could be read if the disks that gave no answer still have their chunks, or if the remote restores it
- * @param problem what is wrong apart from single chunks; empty if nothing is
+ * @param problem a problem that is not one of single chunks; empty if there is none
  */
 public record ExtentHealth(
         Verdict verdict,

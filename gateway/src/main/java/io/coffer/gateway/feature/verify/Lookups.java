@@ -26,7 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a verification asks the metadata about bytes: where they are, and whether anything names them. Thread-safe. */
+/** The metadata queries of a verification: the location of bytes, and whether anything refers to them. Thread-safe. */
 final class Lookups {
     private final MetadataService metadata;
 

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What one page of a verification has counted and found. Filled by one thread. */
+/** The counts and findings of one page of a verification. Filled by one thread. */
 public final class Report {
-    /** What is counted. The pages' counts add up to those of the whole verification. */
+    /** The counters. The pages' counts add up to those of the whole verification. */
     public enum Count {
         /** Versions that have a verdict. Delete markers have no bytes and are not counted. */
         VERSIONS,
@@ -44,7 +44,7 @@ public final class Report {
      */
     public record DiskFinding(
             Kind kind, String node, String diskId, String path, long chunks, long bytes, List<String> extentIds) {
-        /** What is the matter. */
+        /** The kind of finding. */
         public enum Kind {
             /** No metadata name the chunks, and they are too old to be committed. */
             UNNAMED,

@@ -103,7 +103,7 @@ final class SlotReader {
                         refusal.getValue().mayReturn() && !disks.map().isAbandoned(refusal.getKey()));
     }
 
-    /** What each place said, if any cell could not be read; otherwise nothing. */
+    /** The fault at each place if any cell could not be read; otherwise empty. */
     List<ChunkFault> faults() {
         List<ChunkFault> faults = new ArrayList<>();
         if (incomplete) {

@@ -1,6 +1,6 @@
 package io.coffer.gateway.feature.verify;
 
-/** What was found out about an extent or an object, from the best to the worst. */
+/** The health of an extent or an object, from the best to the worst. */
 public enum Verdict {
     /** Every chunk is there, and they agree. */
     WHOLE,

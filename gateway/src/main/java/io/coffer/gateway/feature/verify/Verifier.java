@@ -43,7 +43,7 @@ public final class Verifier {
         public static final Budget DEFAULT = new Budget(Duration.ofSeconds(2), 2000);
     }
 
-    /** What a page has found, and where the next one begins; null after the last. */
+    /** The report of a page, and the start of the next page, which is null after the last. */
     public record Page(Report report, @Nullable Cursor next) {}
 
     public Verifier(

@@ -5,10 +5,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is verified, and how thoroughly.
+ * The extent and depth of a verification.
  *
  * @param bucket empty for all buckets and all disks
- * @param prefix of the keys; empty for all
+ * @param prefix the key prefix; empty for all keys
  * @param quick whether disks are only asked if they have a chunk, without reading it
  * @param readTiers true if remote objects are read in full, and otherwise null, so that earlier releases understand the token
  */

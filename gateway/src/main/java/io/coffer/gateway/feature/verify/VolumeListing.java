@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * The numbers of versions and parts that a listing has found in one volume.
  *
- * @param fingerprint of the volume's epoch and members when the listing began
+ * @param fingerprint the fingerprint of the volume's epoch and members when the listing began
  */
 public record VolumeListing(long volume, long fingerprint, long lost, long readable, long unknown) {
     static VolumeListing begin(Volume volume) {

@@ -106,7 +106,7 @@ public final class AnonymousVisitors {
 
         @Override
         public boolean takesMissingForPrivate() throws RequestException {
-            return AccessLists.count(bucket, request.switches()) && !access.mayKnowWhatIsMissing(question(""));
+            return AccessLists.aclsApply(bucket, request.switches()) && !access.mayKnowWhatIsMissing(question(""));
         }
 
         private AccessQuestion question(String key) {

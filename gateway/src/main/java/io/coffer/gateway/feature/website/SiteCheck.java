@@ -25,7 +25,7 @@ import java.util.Optional;
 /** Finds the reasons why visitors do not see a site, by asking what its host would ask. Thread-safe. */
 public record SiteCheck(SiteRules rules, ObjectServer objects, PublicAddresses addresses) {
     /**
-     * What was found.
+     * The result of the check.
      *
      * @param hosts the names at which the site is served, on the ports of S3
      * @param problems one sentence each; empty if the start page and the error page are served

@@ -4,7 +4,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.delivery.Terms;
 import org.jspecify.annotations.Nullable;
 
-/** What one visitor may have of one bucket. Used by the request's thread. */
+/** The access of one visitor to one bucket. Used by the request's thread. */
 public interface Visitor {
 
     /** The check that the version at a key still has to pass; null if the visitor may not read the key, whether there is an object or not. */

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 public final class Compressor implements Measured {
     private static final Logger LOG = LoggerFactory.getLogger(Compressor.class);
 
-    /** Of so many bytes of the heap, one may hold extents that are being collected. */
+    /** The extents that are being collected may take the heap divided by this. */
     private static final int HEAP_SHARE = 4;
 
     /** The bytes that an extent may collect however short memory becomes. */

@@ -13,7 +13,7 @@ import io.coffer.gateway.store.metadata.MemberHealth;
 /**
  * Holds the dependencies that chunk readers and writers share.
  *
- * @param location of this gateway, {@code site/rack/host}; empty when all nodes are as near
+ * @param location this gateway's location, {@code site/rack/host}; empty if all nodes are equally near
  * @param metrics where the readers and writers declare their counters
  */
 public record ChunkPlaces(

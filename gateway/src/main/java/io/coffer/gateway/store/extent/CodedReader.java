@@ -118,7 +118,7 @@ final class CodedReader {
     /**
      * A buffer for each cell of a full row. It reads as many cells as the row has, however many of them have to be rebuilt.
      *
-     * @param firstCell of the row, as a range of the extent
+     * @param firstCell the row's first cell, as a range of the extent
      */
     List<PooledBuffer> readRow(ChunkRange firstCell, List<ReadOrder.Copy> order)
             throws ChunkException, RequestException, InterruptedException {

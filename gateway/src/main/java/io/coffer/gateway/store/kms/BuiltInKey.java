@@ -5,9 +5,9 @@ import io.coffer.common.metadata.encryption.MasterKey;
 
 /** Keys that nobody makes: the store does when it needs them first. They can be rotated, not disabled. */
 public enum BuiltInKey {
-    /** Of SSE-S3; no request can name it. */
+    /** The key of SSE-S3; no request can name it. */
     STORE("alias/coffer/sse-s3", "wraps the data keys of SSE-S3", KeyUsers.ANYBODY),
-    /** Of SSE-KMS where no key is named, under its name at Amazon. */
+    /** The default key of SSE-KMS, with the same alias as at Amazon. */
     MANAGED("alias/aws/s3", "wraps the data keys of SSE-KMS where no key is named", KeyUsers.EVERY_ACCOUNT);
 
     private final String alias;

@@ -104,7 +104,10 @@ final class KeyDocument {
         return users;
     }
 
-    /** What isn't given stays, users of unknown keys as well: somebody may be about to write such a key. */
+    /**
+     * Merges the given users into the known ones. Entries for unknown keys stay too, because such a key may be about to
+     * be written.
+     */
     private static Map<UUID, KeyUsers> with(Map<UUID, KeyUsers> known, Map<UUID, KeyUsers> given) {
         Map<UUID, KeyUsers> all = new HashMap<>(known);
         all.putAll(given);

@@ -137,7 +137,7 @@ public final class KeyStore {
     }
 
     /**
-     * What wraps new data keys.
+     * The key that wraps new data keys.
      *
      * @param context the encryption context; empty for none
      */
@@ -145,7 +145,10 @@ public final class KeyStore {
         return unwrap(key, key.newest(), context);
     }
 
-    /** What wraps new data keys as of this moment. KMS.NotFoundException, KMS.DisabledException. */
+    /**
+     * The key that wraps new data keys, read from the current state. Fails with KMS.NotFoundException or
+     * KMS.DisabledException.
+     */
     public WrappingKey newest(UUID id, String context) throws RequestException {
         MasterKey key = find(id);
         return unwrap(key, key.newest(), context);
@@ -162,7 +165,7 @@ public final class KeyStore {
         throw new RequestException(RequestError.KMS_NOT_FOUND, "Key '" + id + "' does not exist");
     }
 
-    /** What has wrapped a data key. KMS.NotFoundException, KMS.DisabledException. */
+    /** The key that has wrapped a data key. Fails with KMS.NotFoundException or KMS.DisabledException. */
     public WrappingKey wrapping(DataSeal.Wrapper name, String context) throws RequestException {
         MasterKey key = byId(document.recall(), name).orElse(null);
         if (key == null) {

@@ -42,7 +42,7 @@ final class OpenKeys {
         byte[] unwrap() throws IOException, GeneralSecurityException;
     }
 
-    /** What was asked for a key, and the answer once it is there. */
+    /** A pending request for a key, and its answer once it has arrived. */
     private static final class Question {
         final CompletableFuture<byte[]> answer = new CompletableFuture<>();
         final Duration patience;

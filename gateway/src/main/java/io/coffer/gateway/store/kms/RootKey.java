@@ -10,7 +10,7 @@ public interface RootKey {
     String name();
 
     /**
-     * @param of what the key belongs to, which must be told again to unwrap it
+     * @param of the name of the key's owner, which is needed again to unwrap it
      * @throws IOException if whoever keeps the root key can't be asked
      */
     ByteBuffer wrap(String of, byte[] key) throws IOException;

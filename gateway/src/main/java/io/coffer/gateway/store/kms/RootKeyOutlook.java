@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * How a root key is, and how long that will last.
  *
  * @param usable whether it wraps and unwraps now
- * @param complaint what somebody has to see to; empty for nothing
+ * @param complaint a problem that needs an operator; empty for none
  * @param left how much longer whoever keeps it lets this process use it; null for ever, or where nobody knows
  */
 public record RootKeyOutlook(

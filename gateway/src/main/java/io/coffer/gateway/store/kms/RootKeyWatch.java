@@ -32,7 +32,7 @@ public final class RootKeyWatch implements Measured {
     private final List<RootKey> keys;
     private final Ticker ticker;
 
-    /** What was said last of a key; only the looking thread uses it. */
+    /** The last message logged for each key; only the checking thread uses it. */
     private final Map<String, String> said = new HashMap<>();
 
     /** Before the next look; only the looking thread uses it. */
@@ -40,7 +40,7 @@ public final class RootKeyWatch implements Measured {
 
     private volatile Seen seen = new Seen(true, null, 0);
 
-    /** What the last look has shown, of all keys the worst. */
+    /** The worst result among all keys in the last check. */
     private record Seen(boolean usable, @Nullable Duration left, long nanos) {}
 
     public RootKeyWatch(RootKeys roots, Ticker ticker) {

@@ -54,7 +54,7 @@ final class VaultClient {
         this.http = new PooledClient(Trust.SYSTEM, settings.timeout());
     }
 
-    /** What Vault answered. */
+    /** Vault's response. */
     record Answer(int status, JsonNode document) {
         private static final int OK = 200;
 
@@ -77,7 +77,7 @@ final class VaultClient {
         return call(path, "GET", HttpRequest.BodyPublishers.noBody());
     }
 
-    /** What is asked must be harmless when it is asked twice. */
+    /** The request must be idempotent, because it may be sent twice. */
     Answer post(String path, Map<String, String> body) throws IOException {
         return call(path, "POST", HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body)));
     }

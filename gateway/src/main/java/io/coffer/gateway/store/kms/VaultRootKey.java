@@ -18,7 +18,7 @@ import java.util.Map;
  * @see <a href="https://developer.hashicorp.com/vault/api-docs/secret/transit">Vault: transit secrets engine</a>
  */
 public final class VaultRootKey implements RootKey {
-    /** What a look at the key wraps and unwraps. */
+    /** The text that a check of the key wraps and unwraps. */
     private static final String PROBE = "probe";
 
     private static final byte[] PROBE_KEY = new byte[32];
@@ -31,10 +31,10 @@ public final class VaultRootKey implements RootKey {
      * Where it is.
      *
      * @param address such as {@code https://vault:8200}
-     * @param mount of the transit engine
+     * @param mount the mount path of the transit engine
      * @param key its name there
-     * @param namespace of Vault; empty for none
-     * @param timeout of one call, its repetitions included
+     * @param namespace the Vault namespace; empty for none
+     * @param timeout the timeout of one call, including its retries
      */
     public record Settings(URI address, String mount, String key, String namespace, Duration timeout) {}
 

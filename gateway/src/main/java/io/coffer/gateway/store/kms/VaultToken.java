@@ -32,7 +32,7 @@ final class VaultToken {
      * How long the token lives.
      *
      * @param left null for ever, or where Vault doesn't say
-     * @param complaint what somebody has to see to; empty for nothing
+     * @param complaint a problem that needs an operator; empty for none
      */
     record Life(@Nullable Duration left, String complaint) {}
 

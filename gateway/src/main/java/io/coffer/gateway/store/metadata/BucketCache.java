@@ -26,7 +26,7 @@ public final class BucketCache {
     /** This cache is no {@link Recent}, because it merges entries by revision and finds them under several names. */
     static final long MAX_AGE_MILLIS = Recent.MAX_AGE_MILLIS;
 
-    /** About half a kilobyte each. */
+    /** The most cached buckets, at about half a kilobyte each. */
     private static final int MAX_REMEMBERED = Caches.bucketCapacity();
 
     private static final Duration WATCH_EVERY = Duration.ofMillis(400);
@@ -40,7 +40,7 @@ public final class BucketCache {
     /** By {@link BucketName#folded}. */
     private final BoundedCache<String, Seen> seen = BoundedCache.ofEntries(MAX_REMEMBERED);
 
-    /** @param mark that of the watch before the lookup */
+    /** @param mark the watch's mark before the lookup */
     private record Seen(Bucket bucket, long askedMillis, long mark) {}
 
     public BucketCache(MetadataService metadata, InstantSource clock) {
@@ -162,7 +162,7 @@ public final class BucketCache {
         seen.merge(new BucketName(found.bucket.tenant(), found.bucket.name()).folded(), found, BucketCache::newer);
     }
 
-    /** An answer that was overtaken by a change or a split says nothing new. */
+    /** Keeps the known entry if a change or a split has overtaken the lookup. */
     private static Seen newer(Seen known, Seen found) {
         boolean overtaken = known.bucket.id().equals(found.bucket.id())
                 && (known.bucket.settings().revision() > found.bucket.settings().revision()

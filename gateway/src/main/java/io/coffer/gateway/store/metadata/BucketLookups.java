@@ -46,7 +46,7 @@ final class BucketLookups {
         /** The number of the newest question; written under the lock. */
         private final AtomicLong begun = new AtomicLong();
 
-        // What was answered to it, under the lock; both are null if it ended otherwise.
+        // The result of the lookup, guarded by the lock; both are null if it ended in another way.
         private @Nullable Bucket found;
         private @Nullable RequestError refused;
 

@@ -61,7 +61,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
     /** How often a caller with a loop of its own follows partitions that have changed. {@link #following} needs no such limit. */
     public static final int MAX_REROUTES = 4;
 
-    /** How often a call that was turned away is repeated: load that stays after that must fall, and only clients can do that. */
+    /** How often a call is retried under overload. If the overload lasts longer, only the clients can reduce it. */
     private static final int MAX_OVERLOADED_REPEATS = 3;
 
     private static final Duration SPLIT_PAUSE = Duration.ofMillis(40);
@@ -115,7 +115,10 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
         return metrics;
     }
 
-    /** The bucket that has this {@link Bucket#qualifiedName}, in a spelling that it answers to. NoSuchBucket when there is none, or not yet. */
+    /**
+     * The bucket that has this {@link Bucket#qualifiedName}, in any spelling that it accepts. NoSuchBucket if there is
+     * none, or it is still being created.
+     */
     public Bucket bucket(String qualifiedName) throws RequestException {
         return bucket(qualifiedName, "");
     }
@@ -123,7 +126,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
     /**
      * The bucket that a name means in a tenant: the cluster's or the tenant's, which never both exist. NoSuchBucket.
      *
-     * @param name may be qualified, and then says the tenant itself
+     * @param name the bucket's name; a qualified one includes its tenant
      * @param tenant empty for none
      */
     public Bucket bucket(String name, String tenant) throws RequestException {
@@ -192,7 +195,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
         return traced(query, () -> retried(group, () -> client.query(group, query)));
     }
 
-    /** When what is made now should be born: {@link MetadataClient#birthMillis}. */
+    /** The clock for the creation time in new ids: see {@link MetadataClient#birthMillis}. */
     public InstantSource idClock() {
         return idClock;
     }
@@ -203,7 +206,9 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
         return traced(command, () -> retried(group, () -> client.submit(group, request, command)));
     }
 
-    /** Whether the cluster has reached a version: then it has no process that doesn't know it, and will have none. */
+    /**
+     * Whether the cluster has reached a version, after which all of its present and future processes know that version.
+     */
     public boolean hasReached(int wanted) throws RequestException {
         if (version < wanted) {
             try {
@@ -229,7 +234,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
         return known;
     }
 
-    /** Which of these groups don't answer a read now, each being given a moment. */
+    /** Returns the groups that do not answer a read within a short time. */
     public Set<GroupId> silent(Collection<GroupId> groups) throws RequestException {
         return survey().silent(groups);
     }

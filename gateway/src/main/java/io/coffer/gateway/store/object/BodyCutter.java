@@ -26,7 +26,7 @@ final class BodyCutter implements AutoCloseable {
     private long left;
 
     /**
-     * @param length of the body, or a bound for it
+     * @param length the body's length, or an upper bound for it
      * @param compressor null to compress nothing
      */
     BodyCutter(ExtentSequence extents, long length, @Nullable Compressor compressor) {

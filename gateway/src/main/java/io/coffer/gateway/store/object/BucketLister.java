@@ -261,7 +261,7 @@ public final class BucketLister {
     }
 
     /**
-     * What a partition is asked for.
+     * The query to one partition.
      *
      * @param first whether the page begins in this partition, so that a marker of a version or an upload applies
      * @param resume where it stopped when it was asked before

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * A request to make an object of an upload's parts.
  *
  * @param upload null if it no longer exists, as when a completion is repeated
- * @param expectedChecksum of the object; null if the client names none
- * @param expectedSize of the object; -1 if the client names none
+ * @param expectedChecksum the object's checksum; null if the client names none
+ * @param expectedSize the object's size; -1 if the client names none
  */
 public record Completion(
         Bucket bucket,

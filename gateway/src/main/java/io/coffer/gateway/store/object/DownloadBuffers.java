@@ -9,7 +9,7 @@ import io.coffer.gateway.core.http.ResponseSink;
  * slow clients cannot block others. Thread-safe.
  */
 final class DownloadBuffers {
-    /** Of as many buffers, one is never lent to a client. */
+    /** One in this many buffers is never lent to a client. */
     private static final int BUFFERS_PER_KEPT = 16;
 
     /** Downloads that may wait for their first buffer; each takes the place of a request that could be worked on. */

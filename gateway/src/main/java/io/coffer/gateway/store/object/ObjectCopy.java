@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A copy of a whole version that its sender is allowed to make.
  *
  * @param sourceKeys null if the source is not encrypted
- * @param algorithm of the copy's checksum; null for the source's
+ * @param algorithm the algorithm of the copy's checksum; null for the source's
  */
 public record ObjectCopy(
         SourceVersion source,

@@ -143,7 +143,7 @@ final class ObjectPieces implements AutoCloseable {
                 ? compressed.read(slice, inRun, most, this::read)
                 : read(PieceLayout.at(slice, inRun, most, hasTags(slice)));
         if (lending != null) {
-            // What may not be sent now is read again.
+            // The bytes that may not be sent now are read again later.
             ByteBuffer bytes = buffer.buffer();
             bytes.limit(bytes.position() + Math.min(bytes.remaining(), lending.sentBytes()));
         }

@@ -61,7 +61,7 @@ public final class ObjectReader {
     /**
      * The bytes that {@code found} covers, with their first piece read already.
      *
-     * @param keys of encrypted bytes; null where nothing is encrypted
+     * @param keys the data keys; null if nothing is encrypted
      * @throws RequestException SlowDown when no buffer is free, InternalError when the bytes can't be read anywhere
      */
     public S3Response.Body body(Bucket bucket, String key, ObjectReply found, @Nullable DataKeys keys)

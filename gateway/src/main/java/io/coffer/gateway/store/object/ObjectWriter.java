@@ -106,7 +106,7 @@ public final class ObjectWriter {
     /**
      * Reads the body to its verified end and stores it.
      *
-     * @param digests is shown every byte, in order and as it came; must not keep the buffer
+     * @param digests receives every original byte in order; must not keep the buffer
      * @param sealer encrypts the bytes; null to store them as they are
      * @param compress whether to compress the extents that gain by it, as {@link Compressibility} decides
      *
@@ -137,12 +137,12 @@ public final class ObjectWriter {
                 : extents(bucket, key, body, digests, sealer, compress);
     }
 
-    /** A coder of stand-ins that shares this writer's memory and what it knows of the members. */
+    /** A coder of stand-ins that shares this writer's memory and its view of the members' health. */
     public StandInCoder standInCoder(MetadataService metadata) {
         return new StandInCoder(metadata, placer, reader);
     }
 
-    /** A copier of extents that shares this writer's memory and what it knows of the members. */
+    /** A copier of extents that shares this writer's memory and its view of the members' health. */
     public ExtentCopier extentCopier() {
         return new ExtentCopier(placer, reader);
     }
@@ -242,7 +242,7 @@ public final class ObjectWriter {
         }
     }
 
-    /** SDKs come back for SlowDown by themselves; for a full disk somebody has to do something. */
+    /** SDKs retry SlowDown by themselves, whereas a full disk needs an operator. */
     private static RequestException refusal(ChunkException e) {
         return new RequestException(
                 e.error() == ChunkError.DISK_FULL ? RequestError.INSUFFICIENT_STORAGE : RequestError.SLOW_DOWN);

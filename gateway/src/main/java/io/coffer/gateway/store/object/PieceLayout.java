@@ -8,12 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has to be read of an extent for one piece of an object. A piece ends on a multiple of a buffer's size inside the extent, where reads are
- * cheapest. An encrypted piece is read in whole blocks. The tags of its slice come with it where they fit into the same buffer, and otherwise
- * in a read of their own before the slice's first piece.
+ * The ranges of an extent that must be read for one piece of an object. A piece ends on a multiple of a buffer's size
+ * inside the extent, where reads are cheapest. An encrypted piece is read in whole blocks. The tags of its slice come
+ * with it where they fit into the same buffer, and otherwise in a read of their own before the slice's first piece.
  *
- * @param start of the piece in the extent
- * @param length of the piece
+ * @param start the piece's position in the extent
+ * @param length the piece's length
  * @param stored the range that holds the piece
  * @param tags the range to be read before it, if any
  */

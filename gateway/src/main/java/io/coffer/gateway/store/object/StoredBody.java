@@ -19,7 +19,7 @@ public final class StoredBody implements AutoCloseable {
         this(size, payload, discard, null);
     }
 
-    /** @param sealer that has sealed the bytes; null for ones that aren't encrypted, or were by others */
+    /** @param sealer the sealer of the bytes; null if they are not encrypted, or arrived encrypted */
     StoredBody(long size, Payload payload, Runnable discard, @Nullable BodySealer sealer) {
         this.size = size;
         this.payload = payload;
@@ -27,7 +27,7 @@ public final class StoredBody implements AutoCloseable {
         this.sealer = sealer;
     }
 
-    /** Bytes. */
+    /** The size in bytes. */
     public long size() {
         return size;
     }
@@ -37,9 +37,9 @@ public final class StoredBody implements AutoCloseable {
     }
 
     /**
-     * Runs the metadata command that references the {@link #payload}; once more, with its data key wrapped anew, if the key that has wrapped
-     * it was replaced while the bytes came. Only a refusal discards the bytes. After any other failure the command may have been committed,
-     * and {@link MetadataService} never reports such a case as a refusal.
+     * Runs the metadata command that references the {@link #payload}. If the wrapping key was replaced during the
+     * upload, it wraps the data key again and repeats the command. Only a refusal discards the bytes. After any other
+     * failure the command may have been committed, and {@link MetadataService} never reports such a case as a refusal.
      */
     public <R> R commit(Commit<R> command) throws RefusedException, RequestException {
         settled = true;

@@ -30,15 +30,15 @@ public final class BodyDigests implements AutoCloseable {
     private long bytes;
 
     /**
-     * @param expectedBytes about how many will come: long streams are hashed together with others
-     * @param withMd5 whether it may be asked for the MD5
+     * @param expectedBytes the approximate length; long streams are hashed together with others
+     * @param withMd5 whether to compute the MD5
      */
     public BodyDigests(long expectedBytes, boolean withMd5, Set<ChecksumAlgorithm> algorithms) {
         md5 = withMd5 ? Md5.newStream(expectedBytes) : null;
         algorithms.forEach(algorithm -> checksummers.put(algorithm, algorithm.newChecksummer()));
     }
 
-    /** Takes what remains in the buffer, and leaves the buffer as it was. */
+    /** Hashes the buffer's remaining bytes, and leaves its position unchanged. */
     public void update(ByteBuffer data) {
         if (finished) {
             throw new IllegalStateException("updated after the end");
@@ -55,7 +55,7 @@ public final class BodyDigests implements AutoCloseable {
         data.position(position);
     }
 
-    /** Ends the stream, before the first question would. */
+    /** Ends the stream, as reading the first result would. */
     public void finish() {
         if (!finished) {
             finished = true;
@@ -90,28 +90,28 @@ public final class BodyDigests implements AutoCloseable {
         return md5Digest;
     }
 
-    /** As ETags have it. */
+    /** The MD5 in the form of an ETag. */
     public String md5Hex() {
         return HexFormat.of().formatHex(finishedMd5());
     }
 
-    /** As Content-MD5 has it. */
+    /** The MD5 in the form of Content-MD5. */
     public String md5Base64() {
         return Base64.getEncoder().encodeToString(finishedMd5());
     }
 
-    /** Empty when that algorithm wasn't asked for. */
+    /** The checksum; empty if that algorithm was not requested. */
     public Optional<byte[]> checksum(ChecksumAlgorithm algorithm) {
         finish();
         return Optional.ofNullable(digests.get(algorithm)).map(byte[]::clone);
     }
 
-    /** As {@code x-amz-checksum-*} has it; empty when that algorithm wasn't asked for. */
+    /** The checksum in the form of {@code x-amz-checksum-*}; empty if that algorithm was not requested. */
     public Optional<String> checksumBase64(ChecksumAlgorithm algorithm) {
         return checksum(algorithm).map(algorithm::encode);
     }
 
-    /** As it is kept with what was read; in an algorithm that was asked for. */
+    /** The checksum in its stored form. The algorithm must have been requested. */
     public StoredChecksum stored(ChecksumAlgorithm algorithm) {
         return new StoredChecksum(
                 algorithm,

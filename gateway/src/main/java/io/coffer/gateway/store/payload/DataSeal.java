@@ -21,8 +21,8 @@ public final class DataSeal {
     /**
      * A key that wraps.
      *
-     * @param id of a key of the key store; nil for a customer's key
-     * @param version of it; 0 for a customer's key
+     * @param id the id of a key of the key store; nil for a customer's key
+     * @param version the version of that key; 0 for a customer's key
      */
     public record Wrapper(UUID id, int version) {
         public static final Wrapper CUSTOMER = new Wrapper(new UUID(0, 0), 0);

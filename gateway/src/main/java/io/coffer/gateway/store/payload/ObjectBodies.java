@@ -15,12 +15,12 @@ public final class ObjectBodies {
     private ObjectBodies() {}
 
     /**
-     * Nothing is read yet, so that {@code Expect: 100-continue} isn't answered.
+     * Wraps the body without reading it, so that {@code Expect: 100-continue} is not answered yet.
      *
      * <p>Whether a body is framed is told by {@code x-amz-content-sha256}, which {@code check} comes from, and by nothing else:
      * several clients don't name aws-chunked in Content-Encoding.
      *
-     * @throws RequestException if the head of an aws-chunked request doesn't say what it must
+     * @throws RequestException if an aws-chunked request lacks a required header or has an invalid one
      */
     public static ObjectBody open(RequestBody body, PayloadCheck check, Headers headers) throws RequestException {
         return switch (check) {

@@ -10,7 +10,7 @@ public final class RunOpener {
     private final byte[] sealed;
     private final byte[] plain;
 
-    /** @param length of the run's bytes when they are open */
+    /** @param length the length of the run's plaintext */
     public RunOpener(DataKey key, DataSeal seal, long length) {
         this.cipher = BlockCipher.opening(key, seal.run(), length);
         this.length = length;

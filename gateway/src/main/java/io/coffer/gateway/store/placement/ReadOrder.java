@@ -32,7 +32,7 @@ public final class ReadOrder {
 
     /**
      * @param avoided places that don't answer now
-     * @param location of the reader: {@code site/rack/host}; empty when all are as near
+     * @param location the reader's location, {@code site/rack/host}; empty if all copies are equally near
      * @param turn rises with every read
      */
     public static List<Copy> of(

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
  * holds at most one of them, and a failure domain only as many as the placement rule allows. So a disk or domain that is much larger
  * than the others cannot be filled.
  *
- * @param total of disks that work
- * @param free of those that take writes
+ * @param total the capacity of the working disks
+ * @param free the remaining capacity of the disks that accept writes
  */
 public record UsableSpace(long total, long free) {
     private static final UsableSpace NONE = new UsableSpace(0, 0);

@@ -22,7 +22,10 @@ final class VolumeRotation {
     /** How long the writers of a group stay with one volume. */
     static final long TURN_MILLIS = 16_000;
 
-    /** Of this many rounds, the volumes with the most room take part in all, and every volume in at least one. */
+    /**
+     * The rounds of a rotation. The volumes with the most room take part in all of them, and every volume in at least
+     * one.
+     */
     private static final int ROUNDS = 8;
 
     private final List<List<Volume>> groups;

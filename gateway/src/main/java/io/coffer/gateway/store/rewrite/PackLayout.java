@@ -9,7 +9,7 @@ import java.util.List;
  * The places of small extents in a pack. A pack is a single row of its code, because a disk keeps the checksums of so short a chunk in its index.
  * An extent of up to {@link #MAX_GAP} bytes lies within one cell. Reading it therefore takes one access to one disk.
  *
- * @param length of the pack
+ * @param length the pack's length
  * @param starts the position of each extent
  */
 record PackLayout(int length, List<Integer> starts) {

@@ -361,7 +361,7 @@ public final class Tiers implements Measured {
     /**
      * The sum of all groups. It proves nothing, because it may lack a group that has just forked, or count the extents that two groups share twice.
      *
-     * @param id of a class; 0 asks only for the waiting work
+     * @param id the id of a storage class; 0 asks only for the waiting work
      */
     public TierUsage usage(long id) throws RefusedException, RequestException {
         TierUsage sum = TierUsage.NONE;

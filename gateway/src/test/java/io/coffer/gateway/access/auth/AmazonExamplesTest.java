@@ -278,7 +278,7 @@ final class AmazonExamplesTest {
                 .isEqualTo(PayloadCheck.UNSIGNED);
     }
 
-    /** What dialects add is signed as S3's own subresources are: by name, and with a value where there is one. */
+    /** The subresources of dialects are signed like S3's own: by name, and with a value if there is one. */
     @ParameterizedTest
     @CsvSource({
         "PUT, /b/k, append, '', ?append",

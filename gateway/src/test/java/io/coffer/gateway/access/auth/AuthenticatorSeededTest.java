@@ -137,7 +137,7 @@ final class AuthenticatorSeededTest {
         return new Request(method, path, UriEncoding.path(path), new QueryParameters(query), new Headers(lines), null);
     }
 
-    /** What the request asks for, apart from what only carries the signature. */
+    /** The request in a canonical form, without the parts that only carry the signature. */
     private static String meaning(Request request) {
         List<String> query = request.query().list().stream()
                 .filter(p -> !p.name().startsWith("X-Amz-"))

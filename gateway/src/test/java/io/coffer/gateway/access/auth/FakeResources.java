@@ -17,7 +17,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a test says of a bucket and its objects. */
+/** The facts about a bucket and its objects, as a test sets them. */
 public final class FakeResources implements ResourceFacts {
     @Nullable
     BucketPolicy policy;
@@ -30,7 +30,7 @@ public final class FakeResources implements ResourceFacts {
 
     final Map<String, ObjectVersion> objects = new HashMap<>();
 
-    /** Of uploads, by key and id. */
+    /** The initiators of uploads, by key and id. */
     final Map<String, AccountId> initiators = new HashMap<>();
 
     /** ARNs of keys for encryption, by their other names. */

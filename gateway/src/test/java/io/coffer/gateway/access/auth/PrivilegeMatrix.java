@@ -194,7 +194,7 @@ public final class PrivilegeMatrix {
         return all;
     }
 
-    /** What is set of a bucket beside grants, and which version is asked for. */
+    /** A bucket's settings apart from grants, and the requested version. */
     private record Setting(
             AclMode mode,
             ObjectOwnership ownership,
@@ -207,7 +207,7 @@ public final class PrivilegeMatrix {
     }
 
     /**
-     * @param writer who owns the object
+     * @param writer the object's owner
      * @param place where it stands: on the bucket, on the object or nowhere
      */
     private record Granted(Who writer, String place, Circle circle, Permission permission) {}
@@ -350,7 +350,7 @@ public final class PrivilegeMatrix {
         };
     }
 
-    /** What needs no bucket is for every account, and for nobody else. */
+    /** An operation without a bucket is allowed to every account, and to no other sender. */
     public static void checkService(OperationSpec spec) throws RequestException {
         Authorizer authorizer = new Authorizer(new FakeResources(), Shares.standard());
         for (Who who : Who.values()) {

@@ -61,7 +61,7 @@ public final class UserPrivilegeMatrix {
         ROOT
     }
 
-    /** What the inline, managed and group policies say of the operation. */
+    /** The effect of the inline, managed and group policies on the operation. */
     private enum Granted {
         NO_POLICY,
         THESE_ACTIONS,

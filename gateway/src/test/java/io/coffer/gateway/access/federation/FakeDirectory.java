@@ -101,7 +101,7 @@ public final class FakeDirectory implements AutoCloseable {
         return personalBinds.get();
     }
 
-    /** @param base of the searches that fail from now on; empty for none */
+    /** @param base the base of the searches that fail from now on; empty for none */
     void failSearchesOf(String base) {
         failingBase = base;
     }

@@ -40,7 +40,7 @@ public final class FormText {
         return raw("--" + BOUNDARY + "--\r\n").open();
     }
 
-    /** What was written, not closed. */
+    /** The form so far, without its closing boundary. */
     public byte[] open() {
         return out.toByteArray();
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What policies allow, and the words in which Amazon refuses. */
+/** Tests the conditions of POST policies, and Amazon's wording of their refusals. */
 class PostPolicyTest {
     private static final long NOW = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
     private static final String EXPIRATION = "2026-01-02T00:00:00.000Z";

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What one gateway changes is in force at another, whether that watches the changes or has to ask. */
+/** A change at one gateway takes effect at another, whether that one watches the changes or has to ask. */
 final class ChangesReachGatewaysTest extends IdentityFixture {
     private boolean watches = true;
 

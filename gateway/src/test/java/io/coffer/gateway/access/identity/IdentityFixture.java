@@ -126,7 +126,7 @@ abstract class IdentityFixture {
         return sign(gateway, issued.session().accessKey(), issued.session().secret(), issued.token());
     }
 
-    /** Who a gateway takes a request for that is really signed with this key. */
+    /** Signs a request with this key, and returns the identity that the gateway authenticates. */
     Identity.Signed sign(Identities gateway, String accessKey, String secret, String token) throws RequestException {
         Request request =
                 Request.parse("GET", "/", Headers.of("host", "localhost", "x-amz-security-token", token), null);

@@ -55,7 +55,7 @@ final class StoredCallersMatrixTest extends IdentityFixture {
     private static final String DENIED = "AccessDenied";
     private static final String NO_KEY = "InvalidAccessKeyId";
 
-    /** What a sender is told about the bucket of {@code lab}, and when it lists or creates buckets. */
+    /** A sender with its expected results in the bucket of {@code lab}, and when it lists or creates buckets. */
     private record Sender(
             String name, String accessKey, String secret, String token, String inBucket, String withoutBucket) {
         Sender(String name, AccessKeys.Issued key, String inBucket, String withoutBucket) {

@@ -30,7 +30,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** What the admin interface tells about nodes, disks, volumes and metadata groups, and what an operator does to them. */
+/** Tests the admin routes that show and change nodes, disks, volumes and metadata groups. */
 final class AdminClusterTest extends AdminFixture {
     @Test
     void theClusterIsShown() {

@@ -34,8 +34,9 @@ import org.junit.jupiter.api.Test;
  */
 final class AdminPrivilegeMatrixTest extends TenantsFixture {
     /**
-     * Who may: F, O and R are the operators of the cluster; T administers the tenant of lab, and t another; A is lab itself, and L its key with an
-     * expiry; P has iam:* in lab; S is ann herself; * is every valid key, and - is everybody else. # marks the routes that take only the requests of a page.
+     * The permitted callers of each route: F, O and R are the operators of the cluster; T administers the tenant of
+     * lab, and t another; A is lab itself, and L its key with an expiry; P has iam:* in lab; S is ann herself; * is
+     * every valid key, and - is everybody else. # marks the routes that take only the requests of a page.
      */
     private static final String TABLE = """
             -*        GET openapi.json
@@ -459,7 +460,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
         return all;
     }
 
-    /** What the table names in the account exists, so a caller who is told otherwise was refused. */
+    /** Every entity that the table names exists in the account, so a 404 for one of them is a refusal. */
     private static boolean isRefused(FakeExchange exchange) {
         return exchange.status() == 403
                 || (exchange.status() == 404 && HIDING.stream().anyMatch(exchange.text()::contains));

@@ -360,7 +360,7 @@ final class AdminServiceTest extends AdminFixture {
 
         done(run("PUT", path, "{\"ownership\":\"ObjectWriter\"}"));
         assertThat(ok("GET", path, "").get("ownership").asString()).isEqualTo("ObjectWriter");
-        // What is kept, which later versions must read.
+        // This is the stored form, which later releases must read.
         assertThat(group.calls(ClusterCommand.SetDocument.class))
                 .singleElement()
                 .satisfies(stored -> {

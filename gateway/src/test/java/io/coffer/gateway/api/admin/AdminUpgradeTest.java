@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** What an operator is told of upgrades, and how he ends one. */
+/** Tests the admin routes that show and finish an upgrade. */
 final class AdminUpgradeTest extends AdminFixture {
     private static final String IGNORE_AWAY = "{\"ignoreAway\":true}";
 

@@ -50,7 +50,7 @@ abstract class TenantsFixture extends AdminFixture {
         cookie = "";
     }
 
-    /** @param members of the body of the request that makes it */
+    /** @param members the JSON members of the request that creates the key */
     Key key(String members) {
         return keyOf(call("POST keys {" + members + "}"));
     }

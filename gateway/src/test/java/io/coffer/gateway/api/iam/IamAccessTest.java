@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What callers may do without a policy, what they learn when they are refused, and the condition keys. */
+/** Tests the calls that need no policy, the information in refusals, and the condition keys. */
 class IamAccessTest extends IamFixture {
     @Test
     void usersLookAfterTheirOwnKeysUnlessThatIsDenied() {

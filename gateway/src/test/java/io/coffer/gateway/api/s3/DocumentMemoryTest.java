@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** What documents of requests take of the heap, and when. */
+/** Tests how much heap the documents of requests take, and when. */
 final class DocumentMemoryTest {
     private static final int LONGEST = 8 << 20;
 

@@ -18,7 +18,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** What headers mean that are empty, missing, or about a body that isn't there. */
+/** Tests headers that are empty or missing, or that describe an absent body. */
 final class NonEmptyHeadersTest {
     @AutoClose
     private final PipelineFixture fixture = new PipelineFixture();

@@ -148,7 +148,7 @@ final class PipelineFixture implements AutoCloseable {
         return new RequestSigner(OTHER_KEY, Secret.of(OTHER_SECRET), "us-east-1", "s3");
     }
 
-    /** What is to be signed of a request line and headers, told apart as the pipeline does. */
+    /** Parses a request line and headers for signing, in the same way as the pipeline. */
     static Request toSign(String method, String target, Headers headers) {
         try {
             return new RequestParser(Hosts.ofDomains(List.of("s3.example.com"))).parse(method, target, headers);

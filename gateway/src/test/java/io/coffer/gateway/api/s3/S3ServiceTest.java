@@ -63,7 +63,7 @@ final class S3ServiceTest {
     private final Scripted buckets =
             new Scripted("ListBuckets", Route.of("GET", Kind.SERVICE), "s3:ListAllMyBuckets", BodyPolicy.NONE);
 
-    /** What an operation does instead of answering 200. */
+    /** An operation's behaviour in place of answering 200. */
     @FunctionalInterface
     private interface Script {
         S3Response run(Request request) throws RequestException, IOException;

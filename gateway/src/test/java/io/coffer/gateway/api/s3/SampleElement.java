@@ -42,7 +42,7 @@ record SampleElement(String mark, String name, @Nullable String type, String tex
         return open.getFirst();
     }
 
-    /** This element and those below it, by their paths. Of several with one path, it has the first. */
+    /** This element and those below it, by their paths. If several have the same path, it has the first. */
     Map<String, SampleElement> byPath() {
         Map<String, SampleElement> all = new LinkedHashMap<>(Map.of(name, this));
         children.forEach(child -> child.byPath().forEach((path, one) -> all.putIfAbsent(name + "/" + path, one)));

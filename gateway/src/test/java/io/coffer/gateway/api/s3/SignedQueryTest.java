@@ -17,7 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** What a signed query says in place of headers is seen by permission, policy and operation alike. */
+/** Headers in a signed query are seen by permission, policy and operation alike. */
 final class SignedQueryTest {
     private static final Headers HOST = Headers.of("Host", "localhost:9000");
     private static final byte[] BODY = {1, 2, 3};

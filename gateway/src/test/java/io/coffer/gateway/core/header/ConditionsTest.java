@@ -63,7 +63,7 @@ class ConditionsTest {
         assertThat(check("If-Modified-Since", NOW)).isEqualTo(new Outcome.NotModified("If-Modified-Since"));
         assertThat(check("If-Modified-Since", IN_THE_FUTURE)).isEqualTo(Outcome.HOLDS);
         assertThat(check("If-Unmodified-Since", IN_THE_FUTURE)).isEqualTo(Outcome.HOLDS);
-        // What the object says of itself counts, also where this gateway's clock is behind the one that it came from.
+        // The object's own date counts, even if this gateway's clock is behind the one that set it.
         assertThat(ReadConditions.of(Headers.of("If-Modified-Since", THEN)).check("abc", MODIFIED_MILLIS, 0))
                 .isEqualTo(new Outcome.NotModified("If-Modified-Since"));
     }

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
-/** What the tests' servers do. */
+/** The request handlers of the tests' servers. */
 final class Handlers {
     private Handlers() {}
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** Who a client is behind a load balancer that speaks the PROXY protocol. */
+/** Tests the client's address behind a load balancer that speaks the PROXY protocol. */
 class HttpProxyTest {
     private static final byte[] SIGNATURE = {'\r', '\n', '\r', '\n', 0, '\r', '\n', 'Q', 'U', 'I', 'T', '\n'};
     private static final int LOCAL = 0x20;

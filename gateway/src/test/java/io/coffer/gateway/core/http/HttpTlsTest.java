@@ -104,7 +104,7 @@ class HttpTlsTest {
         }
     }
 
-    /** What the server shows to a client that takes any certificate. */
+    /** The certificate that the server presents to a client that trusts any. */
     private static X509Certificate shown(RunningServer server) throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, new TrustManager[] {new Trusting()}, null);

@@ -11,7 +11,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What a body costs the threads beside its handler's. */
+/** Tests the work that a body causes on threads other than its handler's. */
 class InboundBodyTest {
     private static final HttpLimits.Body LIMITS = HttpLimits.DEFAULT.body();
 

@@ -192,7 +192,7 @@ final class BucketPolicyTest {
         "arn:aws:s3:::m?ne/k, , false"
     })
     void aResourceIsAPattern(String arn, String key, boolean meant) throws RequestException {
-        // Of both scopes, so that every resource has a use.
+        // The actions cover both scopes, so that every resource has a use.
         String policy = policy("Action", "'s3:*'", "Resource", "'" + arn + "'");
         String action = key == null ? "s3:ListBucket" : "s3:GetObject";
         assertThat(ask(policy, ALICE, action, key) == Decision.ALLOWED).isEqualTo(meant);

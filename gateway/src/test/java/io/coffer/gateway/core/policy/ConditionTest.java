@@ -190,7 +190,7 @@ final class ConditionTest {
         }
     }
 
-    /** What a value with variables becomes for alice, or a blank when it matches nothing. */
+    /** Each row has a value with variables and its expansion for alice, which is blank if it matches nothing. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         ${aws:username}              | alice

@@ -3,7 +3,7 @@ package io.coffer.gateway.core.policy;
 import io.coffer.gateway.core.error.RequestException;
 import org.jspecify.annotations.Nullable;
 
-/** What a bucket's policy says of a request by itself. */
+/** The decision of a bucket's policy alone. */
 enum Decision {
     ALLOWED,
     DENIED,

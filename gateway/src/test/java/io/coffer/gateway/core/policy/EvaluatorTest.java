@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@link EvaluatorSeededTest} does not cover: the forms that policies come in, identity providers and reasons. */
+/**
+ * Tests the cases that {@link EvaluatorSeededTest} does not cover: the forms of policies, identity providers and
+ * reasons.
+ */
 final class EvaluatorTest {
     private static final AccountId ACCOUNT = new AccountId("111111111111");
     private static final String CANONICAL = "1".repeat(64);

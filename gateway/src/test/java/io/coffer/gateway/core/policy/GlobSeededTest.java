@@ -96,7 +96,7 @@ final class GlobSeededTest {
         return pattern.toString();
     }
 
-    /** What every beginning of the pattern fills, token by token. */
+    /** The reference matcher: it computes, token by token, which prefixes of the text the pattern matches. */
     private static boolean fills(int[] pattern, int[] text) {
         boolean[] filled = new boolean[text.length + 1];
         filled[0] = true;

@@ -77,7 +77,7 @@ final class RandomPolicies {
                 () -> some(random.nextBoolean() ? OF_OTHERS : OF_BUCKET));
     }
 
-    /** Of the bucket {@code data}. */
+    /** A random policy for the bucket {@code data}. */
     List<Reference.Rule> ofBucket() {
         return rules(true, () -> some(S3_ACTIONS), () -> some(OF_BUCKET.subList(0, OF_BUCKET.size() - 1)));
     }

@@ -45,9 +45,9 @@ final class Reference {
     }
 
     /**
-     * @param names what a policy can write to name this very principal
+     * @param names the names by which a policy can refer to exactly this principal
      * @param role the ARN of the role that it has assumed; else empty
-     * @param facts what conditions know of it, by keys in lower case
+     * @param facts the caller's values for condition keys, by lower-case key
      */
     record Caller(Kind kind, String account, Set<String> names, String role, Map<String, List<String>> facts) {}
 
@@ -59,7 +59,7 @@ final class Reference {
             @Nullable List<Rule> session,
             List<Rule> resource) {}
 
-    /** @param facts of the request, by keys in lower case */
+    /** @param facts the request's values for condition keys, by lower-case key */
     record Call(Caller caller, String action, String arn, String owner, Map<String, List<String>> facts) {
         boolean isOfRole() {
             return action.equalsIgnoreCase("sts:AssumeRole");

@@ -27,7 +27,7 @@ final class FakeVault implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /** What it was asked, in order. */
+    /** The requests that it has received, in order. */
     final List<String> asked = new CopyOnWriteArrayList<>();
 
     /** Statuses of the next answers; then it does its work. */
@@ -42,7 +42,7 @@ final class FakeVault implements AutoCloseable {
     volatile String token = "s.good";
     volatile String seenNamespace = "";
 
-    /** What it says of the token: seconds left, seconds that a renewal gives, and seconds until its maximum. */
+    /** The token's lifetimes: seconds left, seconds that a renewal gives, and seconds until its maximum. */
     volatile long ttl;
 
     volatile long period;

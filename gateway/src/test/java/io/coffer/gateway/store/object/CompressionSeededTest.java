@@ -228,7 +228,7 @@ class CompressionSeededTest extends CompressionFixture {
         }
     }
 
-    /** What UploadPartCopy does with a range within one group. */
+    /** Shares a range within one group, as UploadPartCopy does. */
     private void share(String key) throws Exception {
         String source = any();
         byte[] whole = model.get(source);
@@ -243,7 +243,7 @@ class CompressionSeededTest extends CompressionFixture {
         commit(key, shared, Arrays.copyOfRange(whole, from, from + length));
     }
 
-    /** What a copy does that cannot share. */
+    /** Rewrites the bytes, as a copy does that cannot share them. */
     private void rewrite(String key) throws Exception {
         String source = any();
         byte[] whole = model.get(source);

@@ -61,13 +61,13 @@ final class MemoryChunkStore implements ChunkStore {
     @Nullable
     DiskId opened;
 
-    /** What somebody missed here. */
+    /** The chunks that were reported missing here. */
     final Queue<ChunkAddress> missing = new ConcurrentLinkedQueue<>();
 
     /** Since the test began. */
     final LongAdder bytesRead = new LongAdder();
 
-    /** What reads that hang wait for. */
+    /** Releases the hung reads. */
     final CountDownLatch thaw = new CountDownLatch(1);
 
     /** Runs at the start of every read, on its thread, and may hold it up or fail it. */

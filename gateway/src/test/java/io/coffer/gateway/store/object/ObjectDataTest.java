@@ -25,7 +25,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What {@link ObjectWriter} and {@link ObjectReader} do when disks fail at each step. */
+/** Tests {@link ObjectWriter} and {@link ObjectReader} with disks that fail at each step. */
 class ObjectDataTest extends ObjectDataFixture {
     @Test
     void aSmallBodyIsInlinedAndTouchesNoDisk() throws Exception {

@@ -17,7 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What {@link ObjectWriter} and {@link ObjectReader} do with bodies that are encrypted. */
+/** Tests {@link ObjectWriter} and {@link ObjectReader} with encrypted bodies. */
 class SealedObjectDataTest extends ObjectDataFixture {
     @Test
     void aSealedBodyIsReadBackFromAnyOffsetInPiecesOfItsOwn() throws Exception {

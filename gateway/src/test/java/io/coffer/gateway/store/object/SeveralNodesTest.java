@@ -60,7 +60,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What writers and readers do when one of several nodes fails, hangs or has moved. */
+/** Tests writers and readers when one of several nodes fails, hangs or has moved. */
 class SeveralNodesTest {
     private static final int SHORT = 700_000;
     private static final int EXTENT_LIMIT = 3 << 20;

@@ -7,7 +7,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** What a client does: puts aws-chunked framing around bytes. */
+/** Puts aws-chunked framing around bytes, as a client does. */
 final class ChunkedEncoder {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final @Nullable ChunkSigner signer;

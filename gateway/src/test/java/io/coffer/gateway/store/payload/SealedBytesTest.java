@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is sealed opens as it was, in any blocks, and not when anything about it has changed. */
+/** Sealed bytes open unchanged, in any blocks, and do not open after any change. */
 class SealedBytesTest {
     private static final int BLOCK = SealedLayout.BLOCK_BYTES;
     private static final int TAG = SealedLayout.TAG_BYTES;

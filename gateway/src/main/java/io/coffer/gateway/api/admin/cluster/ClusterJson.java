@@ -257,7 +257,7 @@ final class ClusterJson {
         return role.name().toLowerCase(Locale.ROOT);
     }
 
-    /** What to call a node, whether it is on the map or not. */
+    /** A node's label, or its id if it is not on the map. */
     static String name(ClusterMap map, NodeId id) {
         Node node = map.nodes().get(id);
         return node == null ? id.toString() : node.label();

@@ -75,7 +75,7 @@ final class ClusterOperations {
         metadata.submit(new NodeCommand.SetNodeState(node.id(), Node.State.LOST));
     }
 
-    /** Of a node that nothing is on any more. */
+    /** Removes a node that no longer holds any data. */
     void removeNode(AdminRequest request) throws AdminException, RefusedException, RequestException {
         metadata.submit(new NodeCommand.RemoveNode(node(request).id()));
     }

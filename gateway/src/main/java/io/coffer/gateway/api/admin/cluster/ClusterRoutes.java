@@ -212,11 +212,11 @@ public final class ClusterRoutes {
         Field[] order = {
             Field.name("location", "An absolute path on the metaserver's host, or s3://BUCKET/PREFIX.")
                     .needed(),
-            Field.text("endpoint", "Of the S3 store."),
-            Field.text("region", "Of the S3 store."),
+            Field.text("endpoint", "The address of the S3 store."),
+            Field.text("region", "The region of the S3 store."),
             Field.text("accessKey", "For the S3 store."),
             Field.text("secretKey", "For the S3 store."),
-            Field.text("sessionToken", "Of temporary keys for the S3 store. A schedule refuses it."),
+            Field.text("sessionToken", "The token of temporary keys for the S3 store. A schedule refuses it."),
             Field.text("authorities", "Certificates in PEM that are trusted for the S3 store, beside the usual ones."),
             Field.text("key", "Encrypts the backup; in Base64."),
             Field.name("node", "The metaserver that writes it.")

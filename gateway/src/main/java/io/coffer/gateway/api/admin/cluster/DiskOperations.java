@@ -39,7 +39,7 @@ final class DiskOperations {
     private final Function<NodeId, Optional<List<DiskStatus>>> statuses;
     private final HardwareInventory hardware;
 
-    /** @param statuses what a node says of its disks; empty if it doesn't answer */
+    /** @param statuses asks a node for the status of its disks; empty if it does not answer */
     DiskOperations(
             MetadataService metadata,
             Function<NodeId, Optional<List<DiskStatus>>> statuses,

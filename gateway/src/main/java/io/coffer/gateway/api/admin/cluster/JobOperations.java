@@ -60,7 +60,7 @@ final class JobOperations {
             @Meaning("0 if it is unknown.") long total,
             String unit,
 
-            @Meaning("Of the current pass; empty if it is unknown.")
+            @Meaning("The expected end of the current pass; empty if it is unknown.")
             String expectedEnd,
 
             @Meaning("The time by which its oldest work is overdue; 0 if it is on time.")

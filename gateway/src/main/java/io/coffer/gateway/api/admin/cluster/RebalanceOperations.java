@@ -140,7 +140,7 @@ final class RebalanceOperations {
                         Refusal.INVALID_ARGUMENT, "prefer must be spread or space, not '" + label + "'"));
     }
 
-    /** @param label of a preference; empty for the stored one */
+    /** @param label the name of a preference; empty for the stored one */
     private RebalancePreview preview(String label) throws RefusedException, RequestException {
         RebalancePreference preference = label.isEmpty() ? RebalancePreference.read(metadata) : parse(label);
         ClusterMap newest = metadata.query(new ClusterQuery.GetClusterMap()).map();

@@ -21,7 +21,7 @@ public enum Redundancy {
     UNAVAILABLE;
 
     /**
-     * Of volumes and metadata, whichever is worse.
+     * The redundancy of the volumes or of the metadata, whichever is worse.
      *
      * @param copied whether every directory of a store of one process has a copy of the metadata
      * @param silent metadata groups that don't answer now
@@ -71,8 +71,7 @@ public enum Redundancy {
         if (up < members / 2 + 1) {
             return AT_RISK;
         }
-        // Who isn't taken in yet has no vote that would be missing, and most of those who vote have all that was
-        // committed.
+        // A member that is still joining has no vote to miss, and a majority of the voters has all committed entries.
         return up == members && group.behind().isEmpty() && members >= wanted ? WHOLE : DEGRADED;
     }
 }

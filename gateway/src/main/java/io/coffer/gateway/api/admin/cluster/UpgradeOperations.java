@@ -145,7 +145,7 @@ final class UpgradeOperations {
         return status();
     }
 
-    /** What a rolling upgrade that began now would meet. */
+    /** Lists the obstacles to a rolling upgrade that began now. */
     UpgradeCheck check(AdminRequest request) throws RefusedException, RequestException {
         ClusterMap map = map();
         List<String> obstacles = new ArrayList<>();

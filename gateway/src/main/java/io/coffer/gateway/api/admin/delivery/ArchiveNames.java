@@ -21,7 +21,7 @@ final class ArchiveNames {
     private final NavigableSet<String> taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private int number = 1;
 
-    /** @param paths of all entries, so that no file takes the name of a directory */
+    /** @param paths the paths of all entries, so that no file takes the name of a directory */
     ArchiveNames(List<String> paths) {
         paths.forEach(path -> wanted.add(safe(path)));
         taken.add(SKIPPED);

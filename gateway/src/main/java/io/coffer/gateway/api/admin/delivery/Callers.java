@@ -39,8 +39,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a caller may do with a bucket. Operators and the administrators of its tenant manage it by their role. To read objects, or to let
- * others read them, takes S3's permission; only a full operator does without. Thread-safe.
+ * Checks a caller's rights on a bucket. Operators and the administrators of its tenant manage it by their role. To read
+ * objects, or to let others read them, takes S3's permission; only a full operator does without. Thread-safe.
  */
 public final class Callers {
     private static final String READ = "s3:GetObject";
@@ -250,7 +250,7 @@ public final class Callers {
             return !occasions.isEmpty();
         }
 
-        /** What an operator's own policies deny is denied in every account. */
+        /** An explicit deny in an operator's own policies applies in every account. */
         private boolean isDenied(String action, @Nullable String key) {
             Identity.Signed who = request.caller().identity();
             String arn = Resource.InS3.of(bucket, key, who.account().tenant()).arn();

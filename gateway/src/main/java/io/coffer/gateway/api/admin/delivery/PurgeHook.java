@@ -21,7 +21,7 @@ final class PurgeHook {
     private final WebClient client;
 
     /**
-     * What is posted.
+     * The body of the POST request.
      *
      * @param address where visitors reach the bucket; empty if none is configured
      */

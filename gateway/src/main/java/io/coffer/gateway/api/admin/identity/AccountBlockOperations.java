@@ -38,7 +38,7 @@ final class AccountBlockOperations {
         return AccountJson.AccountBlock.of(block == null ? NOTHING : block);
     }
 
-    /** What isn't named is off. */
+    /** Flags that the request omits are off. */
     void put(AdminRequest request) throws AdminException, RefusedException, RequestException {
         set(
                 request,

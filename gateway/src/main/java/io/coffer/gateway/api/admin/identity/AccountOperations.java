@@ -37,7 +37,10 @@ import java.util.stream.Collectors;
 
 /** Accounts in the admin interface. Thread-safe. */
 final class AccountOperations {
-    /** What fits on one line of a listing, needs no quoting in a shell, and can't be taken for an account's id. */
+    /**
+     * A valid account name fits on one line of a listing, needs no quoting in a shell, and cannot be taken for an
+     * account's id.
+     */
     private static final Pattern ACCOUNT_NAME = Pattern.compile("(?![0-9]{12}$)[A-Za-z0-9_][A-Za-z0-9_.@+-]{0,63}");
 
     private static final Pattern EMAIL = Pattern.compile("[^\\s@]{1,64}@[^\\s@]{1,189}");

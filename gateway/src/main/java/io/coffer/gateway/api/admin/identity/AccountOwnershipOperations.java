@@ -15,7 +15,7 @@ import java.util.Optional;
 final class AccountOwnershipOperations {
     private static final String OWNERSHIP = "ownership";
 
-    /** What the gateways' configuration says. */
+    /** The value that selects the ownership in the gateways' configuration. */
     private static final String DEFAULT = "default";
 
     private final AdminScopeCheck reach;

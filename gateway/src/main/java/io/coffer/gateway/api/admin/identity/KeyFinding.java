@@ -32,7 +32,7 @@ enum KeyFinding {
     /** A name that only a wildcard matches. */
     private static final String ANY = "any-name-at-all";
 
-    /** What makes a key over-powerful. Conditions are asked with the facts of the report's own request. */
+    /** Finds the excessive privileges of a key. Conditions are evaluated with the facts of the report's own request. */
     static List<KeyFinding> ofPower(OwnedKey owned, Entities entities, Map<String, List<String>> facts)
             throws RequestException {
         User user = owned.user();

@@ -110,7 +110,7 @@ public final class NamedEntities {
         return account.id();
     }
 
-    /** What the body says of an entity that the request may make. */
+    /** The attributes of a new entity from the request's body, after checking that the caller may create it. */
     EntityInfo newInfo(AdminRequest request, EntityKind kind) throws AdminException, RequestException {
         Account account = account(request);
         String name = request.required("name");

@@ -59,7 +59,7 @@ final class RightsOperations {
         this.clock = parts.clock();
     }
 
-    /** What a request would meet. */
+    /** The decision that a request would get. */
     enum Decision {
         ALLOWED,
         EXPLICIT_DENY,

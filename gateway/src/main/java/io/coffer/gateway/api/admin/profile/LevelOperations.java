@@ -93,7 +93,7 @@ final class LevelOperations {
         return layer;
     }
 
-    /** What the body says. Its switches go into the audit event, since none is a secret. */
+    /** Parses the layer in the request's body. Its switches go into the audit event, since none is a secret. */
     static Layer layer(AdminRequest request, String profileField) throws AdminException {
         try {
             Layer layer = new Layer(request.optional(profileField), request.texts("switches"));

@@ -1,7 +1,7 @@
 package io.coffer.gateway.api.admin.route;
 
 /**
- * Who may call a route.
+ * The rights needed to call a route.
  *
  * @param level the least that an operator of the whole cluster must be
  * @param tenantAdmins whether the administrator of a tenant may call it for that tenant

@@ -51,7 +51,7 @@ public final class AdminException extends Exception {
                         + "'; 'coffer admin protection list' shows the policies, and a scheme is written as replica-3 or ec-4+2");
     }
 
-    /** @param names of the buckets; empty where they aren't known */
+    /** @param names the buckets' names; empty if they are not known */
     public static AdminException ownsBuckets(String names) {
         return new AdminException(
                 409,
@@ -59,7 +59,7 @@ public final class AdminException extends Exception {
                 "the account owns buckets: delete them first" + (names.isEmpty() ? "" : ": " + names));
     }
 
-    /** What an operator is told when the rules of a metadata group refuse: every refusal has an answer. */
+    /** Translates a metadata group's refusal into an admin error; every refusal has one. */
     public static AdminException of(RefusedException refused) {
         return switch (refused.refusal()) {
             case NO_SUCH_ACCOUNT -> new AdminException(404, "NoSuchAccount", "there is no such account");

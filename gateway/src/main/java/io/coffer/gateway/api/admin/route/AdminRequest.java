@@ -36,7 +36,7 @@ public final class AdminRequest {
      * Refuses a body that does not fit the route.
      *
      * @param caller null on a route that needs no signature
-     * @param segments of the decoded path, behind {@code /v1}
+     * @param segments the segments of the decoded path after {@code /v1}
      * @param body as sent; it is ignored if the route takes none
      */
     public AdminRequest(

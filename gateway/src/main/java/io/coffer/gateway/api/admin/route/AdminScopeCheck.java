@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the caller of a request may reach. Operations come by accounts only through this class, so none can act outside the caller's part of the
- * cluster. What lies outside gets the same answer as what does not exist. Thread-safe.
+ * Limits a request to its caller's scope. Operations obtain accounts only through this class, so none can act outside
+ * the caller's part of the cluster. Anything outside is answered as if it did not exist. Thread-safe.
  */
 public final class AdminScopeCheck {
     /** Stands for the account of the caller. No account can have this name. */

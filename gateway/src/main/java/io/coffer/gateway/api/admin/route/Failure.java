@@ -2,7 +2,7 @@ package io.coffer.gateway.api.admin.route;
 
 /** The answer to a request that was refused or has failed. */
 public record Failure(FailureDetail error) {
-    /** What went wrong. */
+    /** The details of an error. */
     public record FailureDetail(
             @Meaning("For programs, such as NoSuchAccount.") String code,
             @Meaning("A text for human readers.") String message,

@@ -6,7 +6,10 @@ package io.coffer.gateway.api.admin.route;
  * @param audited whether its value is written to the audit log. No value is unless its field says so
  */
 public record Field(String name, Type type, boolean required, boolean audited, String meaning) {
-    /** What its value is. A document is a JSON object, or a string that holds one. Texts are an object of strings. */
+    /**
+     * The type of a field's value. A document is a JSON object, or a string that holds one. Texts are an object of
+     * strings.
+     */
     public enum Type {
         TEXT,
         FLAG,

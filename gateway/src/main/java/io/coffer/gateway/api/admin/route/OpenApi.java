@@ -21,7 +21,7 @@ public final class OpenApi {
                 .answers(JsonNode.class, _ -> of(all, version));
     }
 
-    /** @param version of this release */
+    /** @param version the version of this release */
     public static ObjectNode of(List<Route> routes, String version) {
         return new OpenApi().document(routes, version);
     }

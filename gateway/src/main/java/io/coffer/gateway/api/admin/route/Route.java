@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call of the admin interface. Routing, the check of the caller, the audit event and the OpenAPI document all follow from it.
  *
- * @param name what the audit log and the OpenAPI document call it
+ * @param name the call's name in the audit log and the OpenAPI document
  * @param pattern the segments behind {@code /v1}; one in braces is a parameter
  * @param changes whether it changes anything; every such call is audited
  * @param strict whether a body with a member that is not declared is refused
@@ -40,7 +40,7 @@ public record Route(
         void run(AdminRequest request) throws BackupException, AdminException, RefusedException, RequestException;
     }
 
-    /** What a call that succeeds answers. */
+    /** The response of a successful call. */
     public record Answer(Shape shape, Class<?> type) {}
 
     /** How many documents an answer has. */

@@ -54,7 +54,7 @@ public enum Scope {
         };
     }
 
-    /** What a policy denies is denied to operators too. */
+    /** An explicit deny in a policy applies to operators too. */
     static void requireNotDenied(Caller caller, String action, String arn) throws RequestException {
         Identity.Signed who = caller.identity();
         Verdict verdict = Evaluator.evaluate(who.principal(), who.rights(), action, arn, caller.facts());

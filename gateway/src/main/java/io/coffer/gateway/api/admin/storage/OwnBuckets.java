@@ -47,7 +47,8 @@ final class OwnBuckets {
             @Meaning("Null unless usage was requested and the caller may list all keys.") @Nullable
             Long objects,
 
-            @Meaning("Of all versions. If there are noncurrent ones, it also requires s3:ListBucketVersions.") @Nullable
+            @Meaning("The size of all versions. If there are noncurrent ones, it also requires s3:ListBucketVersions.")
+            @Nullable
             Long bytes) {}
 
     /** Reads on until the page is full, because the cursor must not name a hidden bucket. */

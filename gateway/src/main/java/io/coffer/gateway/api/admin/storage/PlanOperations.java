@@ -49,7 +49,10 @@ final class PlanOperations {
             String across,
             String sites,
             boolean satisfied,
-            @Meaning("What the cluster is too small for.") List<String> lacks,
+
+            @Meaning("The requirements that the cluster does not meet.")
+            List<String> lacks,
+
             @Nullable String rule,
             @Nullable Long diskBytes,
             @Nullable Long usableBytes,

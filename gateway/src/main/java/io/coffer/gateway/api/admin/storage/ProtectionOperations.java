@@ -65,14 +65,14 @@ final class ProtectionOperations {
             @Meaning("The volumes that take its new extents.")
             long volumes,
 
-            @Meaning("What the cluster is too small for now; empty if nothing.")
+            @Meaning("The requirements that the cluster does not meet now; empty if there are none.")
             String lacks) {}
 
     record Defaults(
-            @Meaning("What new buckets get unless their account has a default.")
+            @Meaning("The policy of new buckets, unless their account has a default.")
             String policy,
 
-            @Meaning("What they get if no default is set, and what buckets from before policies have.")
+            @Meaning("The policy of new buckets if no default is set, and of buckets that predate policies.")
             String configured,
 
             List<AccountDefault> accounts) {}

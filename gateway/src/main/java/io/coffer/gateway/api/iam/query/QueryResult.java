@@ -2,7 +2,7 @@ package io.coffer.gateway.api.iam.query;
 
 import io.coffer.gateway.core.xml.XmlWriter;
 
-/** What an action answers: the content of the element {@code <Action>Result}. */
+/** The result of an action: the content of the element {@code <Action>Result}. */
 @FunctionalInterface
 public interface QueryResult {
     /** The answer of an action that has no result element. */

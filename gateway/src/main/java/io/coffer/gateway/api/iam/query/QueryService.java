@@ -51,10 +51,10 @@ public final class QueryService implements FrontEnd {
     private final Parts parts;
     private final List<QueryApi> apis;
 
-    /** What the pipeline stands on. */
+    /** The dependencies of the pipeline. */
     public record Parts(RequestIds ids, SenderCheck senders, AuditLog audit, InstantSource clock, Shares shares) {}
 
-    /** What is known of a request so far, for its answer and for the audit log. */
+    /** The facts gathered about a request so far, for its response and the audit log. */
     private static final class Progress {
         final String id;
         QueryApi api;
@@ -66,7 +66,7 @@ public final class QueryService implements FrontEnd {
         }
     }
 
-    /** @param apis of which the first answers requests that name none of them */
+    /** @param apis the APIs; the first answers requests that name none of them */
     public QueryService(Parts parts, List<QueryApi> apis) {
         this.parts = parts;
         this.apis = List.copyOf(apis);

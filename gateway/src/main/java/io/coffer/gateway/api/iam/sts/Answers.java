@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 
-/** What the answers that carry temporary keys have in common. */
+/** Writes the common part of responses that carry temporary keys. */
 final class Answers {
     private Answers() {}
 

@@ -46,7 +46,7 @@ final class RoleSessions {
     private final Identities identities;
     private final Federation federation;
 
-    /** Who asks for a role, and what the request tells the conditions of policies. */
+    /** The principal that asks for a role, and the request's values for the condition keys of policies. */
     private record Applicant(Principal who, Rights rights, Map<String, List<String>> facts) {}
 
     RoleSessions(Identities identities, Federation federation) {

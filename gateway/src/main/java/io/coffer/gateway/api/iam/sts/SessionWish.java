@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What every request for temporary keys may ask for. It is checked before anything else is done.
+ * The parameters common to all requests for temporary keys. They are checked before anything else is done.
  *
  * @param policy a document that limits the session; empty for none
  * @param policyArns managed policies that limit it

@@ -143,7 +143,7 @@ public final class CopySources {
                 request, actions, new Target.ObjectTarget(name.bucket(), name.key()), bucket, name.versionId());
     }
 
-    /** Who may not list a bucket isn't told what is missing in it. */
+    /** A sender that lacks s3:ListBucket gets AccessDenied for a missing source. */
     private ObjectVersion findOrDeny(Request request, Bucket bucket, CopySource name, VersionSelector asked)
             throws RequestException {
         try {
@@ -152,7 +152,7 @@ public final class CopySources {
             boolean missing = e.error() == RequestError.NO_SUCH_KEY || e.error() == RequestError.NO_SUCH_VERSION;
             if (missing && !access.mayKnowWhatIsMissing(question(request, name, READ, bucket))) {
                 throw new RequestException(RequestError.ACCESS_DENIED)
-                        .because("the source doesn't exist, and who may not list its bucket isn't told so");
+                        .because("the source does not exist, and the sender lacks s3:ListBucket for its bucket");
             }
             throw e;
         }

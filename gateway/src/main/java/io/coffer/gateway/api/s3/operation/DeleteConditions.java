@@ -20,7 +20,7 @@ public final class DeleteConditions {
 
     private DeleteConditions() {}
 
-    /** Of DeleteObject. */
+    /** The target of DeleteObject, with the conditions in its headers. */
     public static DeleteTarget target(String key, @Nullable VersionSelector version, Headers headers)
             throws RequestException {
         return new DeleteTarget(
@@ -38,7 +38,7 @@ public final class DeleteConditions {
         return asked != null && asked.equalsIgnoreCase("true");
     }
 
-    /** Of one object of DeleteObjects; null for no condition. */
+    /** The target for one object of DeleteObjects; a null argument means no condition. */
     public static DeleteTarget target(
             String key,
             @Nullable VersionSelector version,

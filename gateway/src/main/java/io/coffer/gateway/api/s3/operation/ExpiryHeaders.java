@@ -45,7 +45,7 @@ public final class ExpiryHeaders {
         Map<String, String> read() throws RequestException;
     }
 
-    /** Of the newest version of a key. */
+    /** Adds the expiration header for the newest version of a key. */
     public void ofObject(
             Bucket bucket,
             String key,
@@ -75,7 +75,7 @@ public final class ExpiryHeaders {
         }
     }
 
-    /** Of an upload in progress. */
+    /** Adds the abort headers for an upload in progress. */
     public void ofUpload(Bucket bucket, String key, long initiatedMillis, Headers.Builder response) {
         LifecycleRules rules = rules(bucket);
         if (rules == null) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The stored form of a bucket's lifecycle rules. */
 public final class LifecycleDocument {
-    /** What the metadata keep of one document. 1,000 rules of ordinary length take a tenth of it. */
+    /** The largest document that the metadata store. 1,000 rules of ordinary length take a tenth of it. */
     private static final int MAX_BYTES = 1 << 20;
 
     private LifecycleDocument() {}

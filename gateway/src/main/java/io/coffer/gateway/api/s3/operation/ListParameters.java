@@ -53,7 +53,7 @@ public final class ListParameters {
     /**
      * A number that isn't negative.
      *
-     * @param text what was sent; an empty or absent one means {@code absent}
+     * @param text the parameter's value; an empty or missing one means {@code absent}
      */
     public static int number(String name, @Nullable String text, int absent) throws RequestException {
         if (text == null || text.isEmpty()) {

@@ -23,8 +23,8 @@ public final class LockedBodies {
     /**
      * InvalidRequest where the object will be locked, because the client wants it or the bucket, and the client says nothing of its bytes.
      *
-     * @param requests what Amazon calls them
-     * @param attributes of the object
+     * @param requests Amazon's name for such requests in the error message
+     * @param attributes the object's attributes
      */
     public static void require(
             Request request, ExpectedDigests expected, String requests, ObjectAttributes attributes, Bucket bucket)

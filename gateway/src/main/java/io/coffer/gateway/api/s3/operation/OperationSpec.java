@@ -22,7 +22,7 @@ public record OperationSpec(String name, Route route, Set<String> actions, BodyP
         this(name, route, actions, body, false);
     }
 
-    /** What a request's body may be. */
+    /** The kind of body that an operation accepts. */
     public sealed interface BodyPolicy {
         /** Ignored if it is there; bounded. */
         BodyPolicy NONE = new None();
@@ -47,7 +47,7 @@ public record OperationSpec(String name, Route route, Set<String> actions, BodyP
         /** @param framingBytes the most by which the body may exceed the longest object of one request */
         record Data(int framingBytes, boolean needsLength) implements BodyPolicy {}
 
-        /** @param maxBytes of the longest one that the operation takes, never fewer than Amazon takes */
+        /** @param maxBytes the size of the longest document that the operation accepts, never less than at Amazon */
         record Document(int maxBytes) implements BodyPolicy {}
     }
 }

@@ -133,8 +133,8 @@ public final class SystemFiles {
     }
 
     /**
-     * A tenant's free space is rounded down to a power of two, so that it cannot watch the writes of the others. What the quotas leave is
-     * exact.
+     * A tenant's free space is rounded down to a power of two, so that it cannot watch the writes of the others. The
+     * room left by quotas is exact.
      */
     private ByteBuffer capacity(Bucket bucket, Account owner) throws RequestException {
         long free = space.of(bucket).free();

@@ -48,7 +48,10 @@ final class BlockFile {
         return FIXED_BYTES + identity(id).length;
     }
 
-    /** What precedes these bytes in their file. A reader computes it again and compares, which proves both the name and the bytes. */
+    /**
+     * The header that precedes these bytes in their file. A reader computes it again and compares, which proves both
+     * the name and the bytes.
+     */
     static ByteBuffer head(BlockId id, ByteBuffer bytes) {
         byte[] identity = identity(id);
         CRC32C crc = new CRC32C();

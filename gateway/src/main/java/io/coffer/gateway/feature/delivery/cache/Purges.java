@@ -37,7 +37,10 @@ public record Purges(long last, List<Purge> latest) {
         return new Purges(last + 1, more);
     }
 
-    /** What a cache has to do that has followed the orders up to this number. If it has missed too many, it is to be emptied. */
+    /**
+     * The purges that a cache must still apply after the one with this number. If it has missed too many, the result
+     * empties it.
+     */
     List<Purge> since(long applied) {
         long missed = last - applied;
         return missed < 0 || missed > latest.size()

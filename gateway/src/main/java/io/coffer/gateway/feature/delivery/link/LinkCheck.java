@@ -21,7 +21,7 @@ public final class LinkCheck {
 
     private final LinkPasswords passwords = new LinkPasswords();
 
-    /** Who asks, and when. */
+    /** The sender and time of a request. */
     public record Visitor(InetAddress address, @Nullable String authorization, long nowMillis) {
         @Override
         public String toString() {
@@ -30,7 +30,7 @@ public final class LinkCheck {
     }
 
     /**
-     * What the token allows, which includes the key; null if the book does not have the link or the signing key that it names.
+     * The token's pass, which covers the key; null if the book lacks the link or the signing key that the token names.
      *
      * @throws RequestException AccessDenied with the reason, PasswordRequired, TooManyTries
      */

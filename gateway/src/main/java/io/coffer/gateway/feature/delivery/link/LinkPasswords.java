@@ -42,7 +42,10 @@ final class LinkPasswords {
     /** By the links' tokens, in strict order of use, so that a guesser cannot get a new count evicted. Guarded by this. */
     private final LinkedHashMap<String, Tries> links = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** What is known of one link. Guarded by its lock, so that tries at the same time are counted one after the other. */
+    /**
+     * The password attempts on one link. Guarded by its lock, so that concurrent attempts are counted one after the
+     * other.
+     */
     private static final class Tries {
         final ReentrantLock lock = new ReentrantLock();
         final Map<String, Integer> wrongByAddress = new HashMap<>();

@@ -8,8 +8,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a visitor asks for: a key, and the token of a link if there is one. A token stands at the beginning of the path, where relative links
- * keep it, or in the query. The path is decoded exactly once, and a plus in it is a plus.
+ * The target of a visitor's request: a key, and the token of a link if there is one. A token stands at the beginning of
+ * the path, where relative links keep it, or in the query. The path is decoded exactly once, and a plus in it is a
+ * plus.
  *
  * @param token null if there is none
  * @param inPath whether the token stood in the path

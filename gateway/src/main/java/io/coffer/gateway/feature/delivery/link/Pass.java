@@ -1,7 +1,7 @@
 package io.coffer.gateway.feature.delivery.link;
 
 /**
- * What a link allows.
+ * The access that a link grants.
  *
  * @param path a key, or the prefix of a folder, which is empty or ends with a slash
  * @param address the visitor's address or range; empty for any

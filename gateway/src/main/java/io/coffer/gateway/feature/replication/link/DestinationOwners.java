@@ -70,7 +70,10 @@ public record DestinationOwners(Site site) {
         }
     }
 
-    /** Gives a free bucket to an account, and throws if it belongs to others. Of several accounts that try at once, one succeeds. */
+    /**
+     * Gives a free bucket to an account, and throws if it belongs to others. If several accounts try at once, one
+     * succeeds.
+     */
     public void claim(AccountId account, RemoteBucket place) throws RemoteException, RequestException {
         if (isOwnable(place)
                 && prepare()

@@ -90,7 +90,7 @@ public record ReplicaReceiver(Site site) {
         Provenance.Stamps stamps = given.provenance().stamps();
         AccessControlList acl = given.attributes().acl();
         boolean grants = (acl != null || stamps.acl() != 0)
-                && site.lists().takes(bucket, switches, acl)
+                && site.lists().acceptsOnReplica(bucket, switches, acl)
                 && (sender == null || ReplicaChecks.mayGrant(site.access(), sender, bucket, given));
         return given.with(
                 bucket.owner(),

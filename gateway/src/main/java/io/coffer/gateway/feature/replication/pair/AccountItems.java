@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Accounts with their settings. Of the root account, only the settings follow. */
+/** Accounts with their settings. For the root account, only the settings are replicated. */
 record AccountItems(MetadataService metadata, NamedFields values) implements ItemKind {
     static final String KIND = "account";
 

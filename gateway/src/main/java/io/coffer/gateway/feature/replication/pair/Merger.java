@@ -17,11 +17,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges the items of the other site into this one. Of each field, the higher version wins. The result does not depend on the order
- * or the repetition of messages, and on no clock. Used by one thread.
+ * Merges the items of the other site into this one. For each field, the higher version wins. The result does not depend
+ * on the order or the repetition of messages, and on no clock. Used by one thread.
  */
 final class Merger {
-    /** If both sites have changed such a field, its presence wins. Of all other fields, the removal wins. */
+    /** If both sites have changed such a field, its presence wins. For all other fields, the removal wins. */
     private static final Set<String> RESTRICTIONS = Set.of(
             "disabled",
             "suspension",

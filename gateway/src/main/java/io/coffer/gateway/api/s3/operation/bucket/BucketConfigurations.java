@@ -53,7 +53,7 @@ public final class BucketConfigurations {
     private final List<Row> rows = new ArrayList<>();
 
     /**
-     * What the configurations are kept with.
+     * The services that store the configurations.
      *
      * @param random a source for the calling thread
      */
@@ -71,7 +71,7 @@ public final class BucketConfigurations {
     /**
      * An operation.
      *
-     * @param limits what of it isn't offered; empty when all of it is
+     * @param limits the parts of the operation that are not offered; empty if all are
      */
     public record Row(Operation operation, String limits) {}
 

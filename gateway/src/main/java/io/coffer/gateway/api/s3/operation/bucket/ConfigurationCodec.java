@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the configuration of one bucket
  */
 interface ConfigurationCodec<T> {
-    /** What a client asks for. */
+    /** Parses the configuration that a client has sent. */
     T parse(ByteBuffer document, Request request) throws RequestException;
 
-    /** What holds for a bucket; null where there is nothing to tell. */
+    /** The bucket's current configuration; null if it has none. */
     @Nullable
     T find(Bucket bucket) throws RequestException;
 

@@ -11,7 +11,7 @@ import java.io.IOException;
 
 /** An operation of the table {@link BucketConfigurations}. */
 record ConfigurationOperation(OperationSpec spec, Buckets buckets, Work work) implements Operation {
-    /** What it does with the bucket that a request names. */
+    /** The operation's work on the bucket that a request names. */
     @FunctionalInterface
     interface Work {
         S3Response of(Bucket bucket, Request request) throws RequestException, IOException;

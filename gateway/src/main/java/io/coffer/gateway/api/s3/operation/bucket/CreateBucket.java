@@ -71,7 +71,7 @@ public final class CreateBucket implements Operation {
     private final Protections protections;
     private final AccessCheck access;
 
-    /** @param unsaid what holds where a request doesn't say it */
+    /** @param unsaid the defaults for settings that a request omits */
     public CreateBucket(
             Buckets existing,
             BucketService buckets,
@@ -175,7 +175,7 @@ public final class CreateBucket implements Operation {
         }
     }
 
-    /** What is given to the bucket at once takes the same permissions as it would later. */
+    /** Settings given at creation need the same permissions as setting them later. */
     private static Set<String> actions(Request request) throws RequestException {
         Headers headers = request.headers();
         Set<String> actions = new HashSet<>(SPEC.actions());

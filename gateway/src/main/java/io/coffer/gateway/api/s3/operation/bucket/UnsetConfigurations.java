@@ -52,7 +52,7 @@ final class UnsetConfigurations {
         several("Metrics", "metrics", "ListMetricsConfigurationsResult");
     }
 
-    /** Of which a bucket may have several, by their ids. */
+    /** Adds the operations for a kind of configuration of which a bucket may have several, named by ids. */
     private void several(String kind, String subresource, String root) {
         String reading = "s3:Get" + kind + "Configuration";
         XmlWriter none =
@@ -66,7 +66,7 @@ final class UnsetConfigurations {
         add("DeleteBucket" + kind + "Configuration", gone, changing, BodyPolicy.NONE, absent, NOTHING_TO_DELETE);
     }
 
-    /** What S3 answers by default. */
+    /** Adds a read that returns S3's default document. */
     private void told(String name, String subresource, String action, XmlWriter document) {
         ByteBuffer whole = document.document();
         read(name, subresource, action, (_, _) -> S3Response.xml(OK, Headers.EMPTY, whole.duplicate()));

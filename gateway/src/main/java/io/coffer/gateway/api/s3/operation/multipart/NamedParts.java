@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The parts that a request for a completion names. */
 record NamedParts(List<Part> parts) {
-    /** What can be told without knowing the upload: the parts ascend, and each has one checksum at most. */
+    /** Makes the checks that do not need the upload: the parts ascend, and each has at most one checksum. */
     void check(UploadId id) throws RequestException {
         int last = 0;
         for (Part part : parts) {

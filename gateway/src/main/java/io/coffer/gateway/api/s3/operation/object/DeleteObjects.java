@@ -143,7 +143,7 @@ public final class DeleteObjects implements Operation {
                 item.key(), version(item.versionId()), item.etag(), item.size(), item.lastModifiedTime(), bypassing);
     }
 
-    /** What can't be a version id names no version. */
+    /** A malformed version id is answered with NoSuchVersion. */
     private static @Nullable VersionSelector version(@Nullable String id) throws RequestException {
         if (id == null) {
             return null;

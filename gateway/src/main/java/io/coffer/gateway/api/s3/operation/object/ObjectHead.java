@@ -22,7 +22,7 @@ final class ObjectHead {
     /**
      * All of them, for GetObject and HeadObject.
      *
-     * @param shown what the client may know of the version's attributes
+     * @param shown the version's attributes that the client may see
      */
     static void write(
             Bucket bucket,

@@ -75,11 +75,11 @@ final class ObjectRead {
     }
 
     /**
-     * What was found.
+     * The result of the lookup.
      *
      * @param status 200, 206 or 304
-     * @param length of the body; at 304 there is none
-     * @param keys of its bytes; null when they aren't encrypted
+     * @param length the length of the body; a 304 has none
+     * @param keys the object's data keys; null if it is not encrypted
      */
     record Found(
             int status,
@@ -191,7 +191,10 @@ final class ObjectRead {
         };
     }
 
-    /** What the client may know: of tags, retention and holds only who may ask for them is told with a read. */
+    /**
+     * The attributes that the client may see. A read shows tags, retention and holds only with the permission to get
+     * them.
+     */
     private ObjectAttributes shown(Request request, Bucket bucket, ObjectAttributes all) throws RequestException {
         VersionLock lock = all.lock();
         if (all.tags().isEmpty() && lock.equals(VersionLock.NONE)) {

@@ -19,7 +19,8 @@ final class PartialWrites {
     /**
      * Whether the body is to be put behind the object. NotImplemented if it is to replace a part of it.
      *
-     * @param length of the body; a {@code Content-Range} that says it is the whole of as many bytes asks for nothing else
+     * @param length the body's length; a {@code Content-Range} that covers exactly this many bytes as the whole object
+     *     is a plain write
      */
     static boolean isAppend(Headers headers, long length) throws RequestException {
         String range = headers.first(RANGE);
