@@ -1,4 +1,4 @@
-"""What programs on boto3 do all day: buckets, objects, conditions, multipart, paging, presigned links and forms, versions, clean-up."""
+"""The everyday work of programs on boto3: buckets, objects, conditions, multipart, paging, presigned links and forms, versions, clean-up."""
 
 import hashlib
 import io

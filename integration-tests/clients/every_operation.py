@@ -19,14 +19,14 @@ with open(page, encoding="utf-8") as lines:
         if row:
             offered[row[1]] = row[2] != "no"
 
-# What the generated arguments wouldn't say.
+# The arguments that cannot be generated.
 VALUES = {
     "Bucket": bucket,
     "Key": "key",
     "CopySource": bucket + "/key",
     "PartNumber": 1,
     "AccelerateConfiguration": {"Status": "Suspended"},
-    # What switches logs and notifications off.
+    # These documents switch logs and notifications off.
     "BucketLoggingStatus": {},
     "NotificationConfiguration": {},
     "KMSKeyArn": "arn:aws:kms:us-east-1:000000000000:key/none",

@@ -31,7 +31,7 @@ class Key(NamedTuple):
 
 
 class Answer:
-    """What the store has answered to a request that was written by hand."""
+    """The store's response to a hand-written request."""
 
     def __init__(self, response):
         self.status, self.headers, self.body = response.status, response.headers, response.read()

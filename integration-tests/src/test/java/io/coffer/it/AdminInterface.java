@@ -13,12 +13,12 @@ import tools.jackson.databind.JsonNode;
 public final class AdminInterface {
     private AdminInterface() {}
 
-    /** What {@code coffer admin status} tells. */
+    /** The result of {@code coffer admin status}. */
     public static JsonNode status(URI admin) throws IOException {
         return get(admin, "status");
     }
 
-    /** What a {@code list} command tells, as long as it fits into one page. */
+    /** The items of a {@code list} command, which must fit into one page. */
     static JsonNode list(URI admin, String collection) throws IOException {
         JsonNode page = get(admin, collection);
         if (!page.path("next").asString("").isEmpty()) {
@@ -27,7 +27,7 @@ public final class AdminInterface {
         return page.path("items");
     }
 
-    /** What {@code coffer admin token create} makes. */
+    /** Creates a join token, as {@code coffer admin token create} does. */
     static String newToken(URI admin, String role) throws IOException {
         try (AdminClient client = client(admin)) {
             return client.post(Map.of("role", role), "tokens").path("token").asString();

@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ClusterProcesses implements AutoCloseable {
     private static final Duration SOON = Duration.ofMinutes(2);
 
-    /** Of metadata: the system's and three for buckets. */
+    /** The number of metadata groups: the system group and three bucket groups. */
     private static final int GROUPS = 4;
 
     private final Path directory;
@@ -54,7 +54,7 @@ public final class ClusterProcesses implements AutoCloseable {
     /**
      * The same.
      *
-     * @param environment what its processes find there, each what it knows
+     * @param environment the environment variables; each process gets those that its role knows
      */
     public static ClusterProcesses start(
             Path directory, Map<String, String> environment, int metaservers, int dataservers, int gateways)
@@ -165,7 +165,7 @@ public final class ClusterProcesses implements AutoCloseable {
         return CofferCommand.admin(admin(gateway).toString(), command);
     }
 
-    /** What {@code coffer admin status} tells, asked of a gateway. */
+    /** The result of {@code coffer admin status} at a gateway. */
     public JsonNode adminStatus(int gateway) throws IOException {
         return AdminInterface.status(admin(gateway));
     }
@@ -228,7 +228,7 @@ public final class ClusterProcesses implements AutoCloseable {
         CofferCommand.run(environment, "cluster", "restart", name, "--dir", directory.toString());
     }
 
-    /** What Prometheus would get from a process, line by line. */
+    /** The lines that Prometheus would scrape from a process. */
     public List<String> metrics(String name) throws IOException {
         String config = Files.readString(directory.resolve(name).resolve("config.yaml"));
         String admin = Pattern.compile("admin:\\s+(?:address: )?(\\S+)")

@@ -16,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** {@code ./coffer} of this checkout, as the root account of the tests. */
 public final class CofferCommand {
-    /** What the JVM of each process gets on top. */
+    /** The variable with additional JVM options for each process. */
     static final String JAVA_OPTS = "COFFER_JAVA_OPTS";
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);

@@ -59,7 +59,7 @@ class ConformanceIT {
                     "lifecycle_transition")
             + ")";
 
-    /** What the cases take for granted: the old signature, customers' keys over HTTP, and days of ten seconds. */
+    /** The settings that the cases assume: the old signature, customers' keys over HTTP, and days of ten seconds. */
     private static final Map<String, String> SETTINGS = Map.of(
             "COFFER_S3_SIGV2", "true",
             "COFFER_ENCRYPTION_CUSTOMER_KEYS", "always",
@@ -98,7 +98,7 @@ class ConformanceIT {
         assertThat(names(cases, true)).isEqualTo(expected);
     }
 
-    /** What the page says. */
+    /** The expected failures that the page lists. */
     private static Set<String> listed() throws IOException {
         return LISTED.matcher(Files.readString(Checkout.directory().resolve(EXPECTED_FAILURES)))
                 .results()

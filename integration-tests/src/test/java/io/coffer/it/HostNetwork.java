@@ -59,7 +59,7 @@ public final class HostNetwork implements Hosts {
             throw new IllegalArgumentException(hosts + " hosts");
         }
         int number = new Random().nextInt(1 << 16);
-        // Of 198.18.0.0/15, which RFC 2544 keeps for tests.
+        // The subnet is in 198.18.0.0/15, which RFC 2544 reserves for tests.
         HostNetwork made = new HostNetwork(
                 "cof%04x".formatted(number), "198.%d.%d".formatted(18 + (number & 1), number >> 8), hosts);
         boolean whole = false;

@@ -8,7 +8,7 @@ public interface Hosts extends AutoCloseable {
     /** The address of a host, which only this machine knows. */
     String address(int host);
 
-    /** What to write before a command that is to run on a host. */
+    /** The prefix that runs a command on a host. */
     List<String> on(int host);
 
     @Override

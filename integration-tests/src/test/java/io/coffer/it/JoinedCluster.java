@@ -42,7 +42,7 @@ public final class JoinedCluster implements AutoCloseable {
 
     private final Map<String, Map<String, String>> variables;
 
-    /** Of those that are started from now on. */
+    /** Launches the processes that are started from now on. */
     private Launcher launcher;
 
     /** Starts processes of a release. */
@@ -112,7 +112,7 @@ public final class JoinedCluster implements AutoCloseable {
     /**
      * The same.
      *
-     * @param variables of the environment of these processes
+     * @param variables the environment variables of these processes
      */
     public static JoinedCluster start(
             Path directory,
@@ -129,7 +129,7 @@ public final class JoinedCluster implements AutoCloseable {
     /**
      * The same.
      *
-     * @param launcher of the release that founds it
+     * @param launcher launches the release that founds the cluster
      */
     public static JoinedCluster start(
             Path directory,
@@ -300,12 +300,12 @@ public final class JoinedCluster implements AutoCloseable {
         return names("gateway").stream().map(this::admin).toList();
     }
 
-    /** What {@code coffer admin status} tells, asked of a gateway. */
+    /** The result of {@code coffer admin status} at a gateway. */
     public JsonNode adminStatus(int gateway) throws IOException {
         return AdminInterface.status(admin(names("gateway").get(gateway)));
     }
 
-    /** What {@code coffer admin … list} tells, asked of a gateway; {@code volumes}, say. */
+    /** The result of {@code coffer admin … list} at a gateway, for a collection such as {@code volumes}. */
     public JsonNode adminList(int gateway, String collection) throws IOException {
         return AdminInterface.list(admin(names("gateway").get(gateway)), collection);
     }
@@ -383,7 +383,7 @@ public final class JoinedCluster implements AutoCloseable {
         return process.exitValue();
     }
 
-    /** What the process has logged since it was last started. */
+    /** The process's log since its last start. */
     public String log(String name) throws IOException {
         return Files.readString(directory.resolve(name).resolve("log"));
     }

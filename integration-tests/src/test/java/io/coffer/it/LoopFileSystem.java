@@ -100,7 +100,7 @@ public final class LoopFileSystem implements AutoCloseable {
         run(List.of("mount", "-o", options, image.toString(), root.toString()));
     }
 
-    /** What a power cut does: from now on nothing reaches the disk, the file system's own log included. */
+    /** Simulates a power cut: from now on nothing reaches the disk, not even the file system's journal. */
     public void cut() throws IOException {
         run(List.of("xfs_io", "-x", "-c", "shutdown", root.toString()));
     }
@@ -111,7 +111,7 @@ public final class LoopFileSystem implements AutoCloseable {
         return () -> run(List.of("fsfreeze", "--unfreeze", root.toString()));
     }
 
-    /** What ext4 does when it meets an error of its own: from now on it only reads. */
+    /** Makes ext4 turn read-only, as it does after an internal error. */
     public void turnReadOnly() throws IOException {
         run(List.of("mount", "-o", "remount,errors=remount-ro", root.toString()));
         Path device = Path.of(Files.getFileStore(root).name()).getFileName();

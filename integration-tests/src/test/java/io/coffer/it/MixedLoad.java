@@ -20,7 +20,9 @@ import org.awaitility.Awaitility;
  * request that fails ends it and fails the test.
  */
 public final class MixedLoad implements AutoCloseable {
-    /** What is replaced stays on the disks for a quarter of an hour, and is repaired with the rest. */
+    /**
+     * Limits the load, because replaced data stays on the disks for a quarter of an hour and is repaired with the rest.
+     */
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     /** The objects of so many rounds exist side by side. */

@@ -27,8 +27,8 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
- * A light load of a stock client with its ordinary retries: every key is written once, and read at once and now and then later. What
- * is left of a request after the retries is a failure.
+ * A light load of a stock client with its ordinary retries: every key is written once, and read at once and now and
+ * then later. A request that still fails after the retries counts as a failure.
  */
 public final class WriteOnceLoad implements AutoCloseable {
     private static final int THREADS = 2;
@@ -130,7 +130,7 @@ public final class WriteOnceLoad implements AutoCloseable {
         }
     }
 
-    /** What a key holds follows from the key. */
+    /** The content of an object, derived from its key. */
     private static byte[] body(String key) {
         byte[] body = new byte[Integer.parseInt(key.substring(key.indexOf('.') + 1))];
         new Random(key.hashCode()).nextBytes(body);

@@ -72,7 +72,7 @@ final class ArchitectureTest {
             "replication uses delivery", // A pair copies the links of buckets.
             "website uses delivery");
 
-    /** What each name in the table's last column stands for: packages ({@code ..} at the end) and single classes. */
+    /** The packages ({@code ..} at the end) and single classes that each name in the table's last column stands for. */
     private static final Map<String, Set<String>> LIBRARIES = Map.ofEntries(
             Map.entry("Netty", Set.of("io.netty..")),
             Map.entry("Ratis", Set.of("org.apache.ratis..")),
@@ -107,7 +107,9 @@ final class ArchitectureTest {
                             "java.io.FileReader",
                             "java.io.FileWriter")));
 
-    /** What the replicated state machine must not know: replicas that ask the world get different answers. */
+    /**
+     * The classes that the replicated state machine must not use, because they give different answers on each replica.
+     */
     private static final String[] THE_WORLD = {
         "java.io.",
         "java.net.",

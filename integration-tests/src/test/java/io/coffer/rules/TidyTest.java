@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What every file owes its reader: held here because no linter knows it. */
+/** The house rules for files that no linter checks. */
 final class TidyTest {
     private static final int LONGEST_FILE_LINES = 600;
 
@@ -32,6 +33,10 @@ final class TidyTest {
     /** Private words and undefined requirement numbers. The glossary has the standard terms. */
     private static final Pattern PRIVATE_WORD = Pattern.compile(
             "(?i)\\b(anew|nobody|bears?|borne|mend(?:s|ed)?|(?:makes?|made) good|in force|for good|stores? of one process|S-\\d{3})\\b");
+
+    /** A comment, a sentence in one, or the text of a Javadoc tag that begins with a clause in place of a noun. */
+    private static final Pattern OBSCURE_BEGINNING = Pattern.compile(
+            "(?:^\\s*\\*|/\\*\\*?|//|^\\s*#) +(?:<p>|<li>|.*\\. )?(?:What|Of|Who) |@(?:param \\S+|return) (?:what|of|who) ");
 
     /** Quoted commands, settings and messages, which keep their released spelling. */
     private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```|`[^`\\n]*`");
@@ -99,19 +104,31 @@ final class TidyTest {
 
     @Test
     void nothingIsLeftForLater() {
-        List<String> found = new ArrayList<>();
-        for (Path file : checkout.files(name -> name.matches(".*\\.(java|proto|xml|sh|yaml|yml|md|options)")
+        Predicate<String> files = name -> name.matches(".*\\.(java|proto|xml|sh|yaml|yml|md|options)")
                 || name.equals("coffer")
-                || name.startsWith(".ci/"))) {
+                || name.startsWith(".ci/");
+        assertThat(linesWith(LATER, files)).isEmpty();
+    }
+
+    @Test
+    void commentsNameTheirSubject() {
+        assertThat(linesWith(OBSCURE_BEGINNING, name -> name.matches(".*\\.(java|proto|tsx?|py|options)")))
+                .as("comments that begin with \"What\", \"Of\" or \"Who\": begin with a noun or a verb")
+                .isEmpty();
+    }
+
+    private List<String> linesWith(Pattern pattern, Predicate<String> fileNames) {
+        List<String> found = new ArrayList<>();
+        for (Path file : checkout.files(fileNames)) {
             int line = 0;
             for (String text : Checkout.read(file).lines().toList()) {
                 line++;
-                if (LATER.matcher(text).find()) {
+                if (pattern.matcher(text).find()) {
                     found.add(checkout.name(file) + ":" + line + ": " + text.strip());
                 }
             }
         }
-        assertThat(found).isEmpty();
+        return found;
     }
 
     @Test

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.services.s3.model.BucketCannedACL;
 import software.amazon.awssdk.services.s3.model.ObjectOwnership;
 
-/** What an account forbids holds for all of its buckets, also those that say nothing or less. */
+/** An account's block applies to all of its buckets, also those with a weaker block or none. */
 @ExtendWith(StoreExtension.class)
 class AccountPublicAccessBlockIT {
 

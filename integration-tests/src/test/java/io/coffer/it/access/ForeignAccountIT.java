@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.core.sync.RequestBody;
 
-/** What one account owns, another can't touch: by no operation that the compatibility page lists, and by no copy. */
+/** An account cannot touch another's data, by any operation that the compatibility page lists or by any copy. */
 @ExtendWith(StoreExtension.class)
 class ForeignAccountIT {
     private static final Set<String> ANYBODYS = Set.of("ListBuckets", "CreateBucket");
@@ -84,7 +84,7 @@ class ForeignAccountIT {
             request.document("<Delete><Object><Key>key</Key></Object></Delete>");
         }
         if (row.operation().equals("PostObject")) {
-            // What signs a form is one of its fields, never a header.
+            // A form's signature is in its fields, never in a header.
             return request.header("Content-Type", "multipart/form-data; boundary=end")
                     .body(FORM)
                     .anonymous()

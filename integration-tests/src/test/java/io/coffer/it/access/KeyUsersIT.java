@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.core.sync.RequestBody;
 
-/** What a key of the key store has encrypted needs the key's permission beside the bucket's. */
+/** An object encrypted with a key of the key store needs the key's permission in addition to the bucket's. */
 @ExtendWith(StoreExtension.class)
 class KeyUsersIT {
     private static final String METHOD = "x-amz-server-side-encryption";

@@ -24,7 +24,7 @@ import software.amazon.awssdk.services.s3.model.ObjectOwnership;
 import software.amazon.awssdk.services.s3.model.Tag;
 import software.amazon.awssdk.services.s3.model.TaggingDirective;
 
-/** What an account may do in another one's bucket, where one request needs several permissions or a body decides. */
+/** Tests an account's access to another's bucket, where one request needs several permissions or its body decides. */
 @ExtendWith(StoreExtension.class)
 class OtherAccountIT {
     private final Store store;
@@ -97,7 +97,7 @@ class OtherAccountIT {
                         .getFirst()
                         .value())
                 .isEqualTo("red");
-        // Who may not list isn't told what is missing.
+        // A sender that may not list the bucket does not learn that a key is missing.
         assertRefused(403, "AccessDenied", () -> tag(bucket, "missing", "red"));
     }
 
@@ -140,7 +140,7 @@ class OtherAccountIT {
                                 now.mode(mode).retainUntilDate(Instant.now().plus(Duration.ofDays(days)))));
     }
 
-    /** What it asks for it couldn't have: the object is the bucket's owner's. */
+    /** The writer could not have a private object, because the object belongs to the bucket's owner. */
     @Test
     void nobodyButTheOwnerAsksForPrivacyWhereThereAreNoLists() {
         String bucket = store.newBucket();

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What lies on disks, seen by somebody who has nothing else. */
+/** Searches the raw files of disks, as somebody without any key could. */
 final class DiskBytes {
     private DiskBytes() {}
 

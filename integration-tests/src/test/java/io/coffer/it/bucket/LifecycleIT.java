@@ -31,7 +31,7 @@ import software.amazon.awssdk.services.s3.model.ObjectLockLegalHoldStatus;
 import software.amazon.awssdk.services.s3.model.ObjectVersion;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** What rules let go goes from a running store, in which a day takes a second. */
+/** Lifecycle rules remove objects from a running store, in which a day takes a second. */
 @OwnStore
 @Tag(Suite.FEATURES)
 @Tag(Suite.CI)

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What buckets are like whose creators don't say it: by the configuration, and by what is set for an account. */
+/** Tests the defaults of new buckets, from the configuration and from an account's setting. */
 @ExtendWith(StoreExtension.class)
 @Tag(Suite.FEATURES)
 class NewBucketsIT {

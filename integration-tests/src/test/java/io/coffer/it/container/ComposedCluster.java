@@ -133,7 +133,7 @@ final class ComposedCluster implements AutoCloseable {
                 .getId();
     }
 
-    /** What the process says of itself. */
+    /** Whether the process reports itself ready. */
     boolean isReady(String service) throws IOException, InterruptedException {
         return exec(service, List.of("ready", "localhost", Integer.toString(adminPort(service))))
                         .code()

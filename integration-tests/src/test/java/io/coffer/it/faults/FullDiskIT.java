@@ -41,7 +41,10 @@ class FullDiskIT {
     private static final int MEBIBYTES = 256;
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    /** What is given back to the store, because the space of deleted objects only comes back after their last readers' time. */
+    /**
+     * The space that the test gives back to the store, because deleted objects free theirs only after the grace period
+     * for readers.
+     */
     private static final int BALLAST = 48 << 20;
 
     /** In extents on the disk. */
@@ -155,7 +158,7 @@ class FullDiskIT {
         assertThatThrownBy(() -> put(length)).isInstanceOfSatisfying(S3Exception.class, FullDiskIT::assertTold);
     }
 
-    /** What a client hears names the disk, and isn't repeated by SDKs. */
+    /** The client's error names the full disk, and SDKs do not retry it. */
     private static void assertTold(S3Exception e) {
         assertThat(e.statusCode()).isEqualTo(507);
         assertThat(e.awsErrorDetails().errorCode()).isEqualTo("InsufficientStorage");

@@ -45,7 +45,7 @@ class FullMetaserverIT {
     /** In the metadata. */
     private static final int LENGTH = 15_000;
 
-    /** Of each client: together more than the logs have room for without asking the disk for more. */
+    /** The writes of each client. Together they exceed the space that the logs have preallocated. */
     private static final int WRITES = 200;
 
     @TempDir

@@ -44,7 +44,7 @@ class LostDirectoryIT {
     @TempDir
     private Path temp;
 
-    /** What was acknowledged, with its length. */
+    /** The acknowledged keys, with their lengths. */
     private final Map<String, Integer> objects = new ConcurrentHashMap<>();
 
     @ParameterizedTest

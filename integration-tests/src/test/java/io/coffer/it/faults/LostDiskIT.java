@@ -46,11 +46,11 @@ class LostDiskIT {
     private final Map<String, byte[]> objects = new LinkedHashMap<>();
     private final Random random = new Random(5);
 
-    /** What happens to the third disk. */
+    /** The way in which the third disk fails. */
     private enum Loss {
         CUT_OFF,
         READ_ONLY,
-        /** What was written can't be read any more, but new data can be written. */
+        /** Existing data can no longer be read, but new data can be written. */
         UNREADABLE
     }
 
@@ -162,7 +162,7 @@ class LostDiskIT {
         });
     }
 
-    /** Of each disk, whether Prometheus would hear that it is healthy. */
+    /** The value of the health metric for each disk. */
     private static List<String> healthy(StoreProcess store) throws IOException {
         String text = new String(
                 store.admin().resolve("/metrics").toURL().openStream().readAllBytes(), StandardCharsets.UTF_8);

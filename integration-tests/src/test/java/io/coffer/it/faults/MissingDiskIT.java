@@ -142,7 +142,7 @@ class MissingDiskIT {
         withStore(all, (store, s3) -> readAll(s3));
     }
 
-    /** What is done with a store. */
+    /** The test's work with a running store. */
     private interface Use {
         void with(StoreProcess store, S3Client s3) throws Exception;
     }

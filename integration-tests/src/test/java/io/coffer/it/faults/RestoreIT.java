@@ -59,7 +59,7 @@ class RestoreIT {
 
     private final Set<String> ran = new HashSet<>();
 
-    /** What was acknowledged. */
+    /** The acknowledged keys. */
     private final ConcurrentSkipListSet<String> keys = new ConcurrentSkipListSet<>();
 
     @BeforeEach
@@ -88,7 +88,7 @@ class RestoreIT {
     /**
      * Runs a command of the pages, in this process, with the paths of this test.
      *
-     * @param parts of which its line has each
+     * @param parts texts that the command's line must all contain
      */
     private Ended run(Map<String, String> names, String... parts) throws IOException {
         String found = commands().stream()

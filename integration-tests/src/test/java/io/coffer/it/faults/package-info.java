@@ -1,4 +1,4 @@
-/** What a store does when its surroundings are wrong: directories, ports, configuration, damaged files. */
+/** Tests a store in faulty surroundings: directories, ports, configuration and damaged files. */
 @NullMarked
 package io.coffer.it.faults;
 

@@ -39,7 +39,7 @@ class ClusterFaultsIT {
 
     private ClusterHistory history;
 
-    /** What happens to a dataserver's disk. */
+    /** A fault of a dataserver's disk. */
     private enum Trouble {
         FULL,
         IO_ERRORS,

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** What all clients of a test did and saw. Thread-safe. */
+/** The operations of all clients of a test, with their results. Thread-safe. */
 final class History {
     private final Queue<KeyOperation> operations = new ConcurrentLinkedQueue<>();
 

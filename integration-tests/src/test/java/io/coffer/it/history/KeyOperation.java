@@ -16,7 +16,10 @@ record KeyOperation(String key, int client, long calledNanos, long returnedNanos
         return returnedNanos != NEVER;
     }
 
-    /** What a request does to the value of a key, and which values it is compatible with. Null stands for no object. */
+    /**
+     * The effect of a request on the value of a key, and the values that it is compatible with. Null stands for no
+     * object.
+     */
     sealed interface Effect {
         /** A read that found this. */
         record Read(@Nullable String found) implements Effect {}
@@ -39,7 +42,7 @@ record KeyOperation(String key, int client, long calledNanos, long returnedNanos
                 @Nullable Outcome outcome) implements Effect {}
     }
 
-    /** What a conditional write was told. */
+    /** The result of a conditional write. */
     enum Outcome {
         DONE,
         /** 412: something else was there. */

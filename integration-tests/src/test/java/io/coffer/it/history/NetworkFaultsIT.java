@@ -21,7 +21,7 @@ class NetworkFaultsIT {
     private static final double LOSS = 0.3;
     private static final int SLOW_KILOBITS = 2_000;
 
-    /** What happens to a host's cable. */
+    /** A fault of a host's network link. */
     private enum Trouble {
         CUT {
             @Override

@@ -25,9 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Cuts the power of a real file system at random moments under load: what wasn't synced is gone. What the clients saw must be
- * linearizable per key, every acknowledged object whole, and the listing must tell the same. {@code -Dcoffer.cuts=} sets how many
- * cuts each file system gets; the seed is printed and replays with {@code -Dseed=}.
+ * Cuts the power of a real file system at random moments under load, which loses all unsynced data. The clients'
+ * history must be linearizable per key, every acknowledged object must be whole, and the listing must agree.
+ * {@code -Dcoffer.cuts=} sets how many cuts each file system gets; the seed is printed and replays with {@code -Dseed=}.
  *
  * <p>Each cut begins an era with keys of its own: some are written by everybody all the time, most once. After a cut everything
  * of this era and the one before is read; then the one before is deleted, and must stay deleted.

@@ -164,7 +164,7 @@ final class RecordingClient implements AutoCloseable {
         return record(key, called, new Effect.ConditionalWrite(expected, value, outcome), outcome != null);
     }
 
-    /** What a read saw; both null for no object. */
+    /** The result of a read; both are null if there was no object. */
     record Found(@Nullable String value, @Nullable String etag) {}
 
     /** Empty when there was no answer. */

@@ -67,7 +67,7 @@ final class TestAuthority {
                 own);
     }
 
-    /** @param left of its lifetime; negative for one that has expired */
+    /** @param left the remaining lifetime; negative for an expired certificate */
     Issued client(String subject, KeyPurposeId purpose, Duration left) throws Exception {
         KeyPair own = newKeys("EC", 256);
         return new Issued(

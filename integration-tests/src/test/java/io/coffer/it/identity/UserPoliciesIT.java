@@ -22,7 +22,7 @@ import software.amazon.awssdk.services.s3.model.DeletedObject;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 import software.amazon.awssdk.services.s3.model.S3Error;
 
-/** What the policies of users mean for S3 operations that do more than ask about their own target. */
+/** Tests users' policies with S3 operations that need permissions beyond their own target. */
 @ExtendWith(StoreExtension.class)
 class UserPoliciesIT {
     private static final String METHOD = "x-amz-server-side-encryption";

@@ -78,7 +78,7 @@ class SmallestBudgetIT {
     private Customer greedy;
     private Customer modest;
 
-    /** @param status of the answer while the store has nothing else to do */
+    /** @param status the status of the response while the store is otherwise idle */
     private record Load(String name, int status, Supplier<RawRequest> request) {}
 
     @BeforeEach

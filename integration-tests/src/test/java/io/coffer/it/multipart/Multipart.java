@@ -9,7 +9,7 @@ import java.util.Random;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 
-/** What tests of multipart uploads do often. */
+/** Common steps of the tests of multipart uploads. */
 final class Multipart {
     static final int MIN_PART = 5 << 20;
 

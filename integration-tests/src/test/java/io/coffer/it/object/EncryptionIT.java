@@ -334,7 +334,7 @@ class EncryptionIT {
         }
     }
 
-    /** What lies in very many pieces is written anew by a copy, and encrypted anew. */
+    /** A copy rewrites an object of very many pieces, and encrypts it again. */
     @ParameterizedTest
     @CsvSource({"AES256, true", "aws:kms, false"})
     void whatIsComposedOfVeryManyIsCopiedAsItsWriterWishes(String method, boolean md5) throws Exception {

@@ -22,7 +22,7 @@ import software.amazon.awssdk.services.s3.model.LifecycleRule;
 import software.amazon.awssdk.services.s3.model.ListPartsResponse;
 import software.amazon.awssdk.services.s3.model.Tag;
 
-/** What answers tell of when lifecycle rules let objects and uploads go. */
+/** Tests the response headers that tell when lifecycle rules expire objects and abort uploads. */
 @ExtendWith(StoreExtension.class)
 class ExpiryHeadersIT {
     private static final Pattern EXPIRATION = Pattern.compile("expiry-date=\"([^\"]+)\", rule-id=\"([^\"]+)\"");

@@ -54,8 +54,9 @@ import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What owners of buckets do, on a cluster of separate processes whose gateways encrypt: the jobs of stock clients, and a backup cycle
- * during which a leader of the metadata and a gateway die. The tests share the cluster, and each leaves it whole.
+ * Runs the workloads of bucket owners on a cluster of separate processes whose gateways encrypt: the jobs of stock
+ * clients, and a backup cycle during which a leader of the metadata and a gateway die. The tests share the cluster, and
+ * each leaves it whole.
  */
 @OwnCluster
 @Tag(Suite.COUNTERPARTS)
@@ -63,7 +64,7 @@ class BackupClusterIT {
     /** As many as groups of metadata for buckets, so that a leader of any of them is missed. */
     private static final int BUCKETS = 3;
 
-    /** Of one backup in one bucket. */
+    /** The blocks of one backup in one bucket. */
     private static final int BLOCKS = 24;
 
     /** Every other one is too long for the metadata, and goes to the dataservers. */
@@ -266,7 +267,7 @@ class BackupClusterIT {
         }
     }
 
-    /** Who leads a group of buckets. */
+    /** The leader of a bucket group. */
     private static String leader() throws IOException, InterruptedException {
         for (JsonNode group : cluster.admin(1, "metaserver", "list")) {
             if (!group.path("kind").asString().equals("system")) {
@@ -300,7 +301,7 @@ class BackupClusterIT {
             return end;
         };
         List<Block> increment = backUp(buckets, "increment", soon, () -> {}, () -> {});
-        // What may go goes while another leader and the other gateway die; what may not stays.
+        // Expired blocks are deleted while another leader and the other gateway die; locked blocks stay.
         String next = leader();
         cluster.kill(next);
         cluster.kill(cluster.names("gateway").getLast());

@@ -27,8 +27,8 @@ import software.amazon.awssdk.services.s3.model.ObjectLockMode;
 import software.amazon.awssdk.services.s3.model.ObjectLockRetentionMode;
 
 /**
- * What Veeam does with a bucket: every block of a backup is locked by itself in compliance mode, the chain that goes on is extended, and
- * what has expired is deleted by versions, many at once.
+ * Uses a bucket as Veeam does: every block of a backup is locked by itself in compliance mode, the locks of the
+ * continuing chain are extended, and expired blocks are deleted by version, many at once.
  */
 @ExtendWith(StoreExtension.class)
 class BackupCycleIT {

@@ -13,7 +13,7 @@ import software.amazon.awssdk.services.s3.model.NoSuchBucketException;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 
-/** What every client does every day, from making a bucket to deleting it. */
+/** The everyday work of every client, from creating a bucket to deleting it. */
 final class OrdinaryJobs {
     private static final int SIZE = 3_333_333;
 

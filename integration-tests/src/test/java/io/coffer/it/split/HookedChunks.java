@@ -23,7 +23,7 @@ final class HookedChunks implements ChunkStore {
     private volatile Hook beforeRead = NOTHING;
     private volatile Hook beforeWrite = NOTHING;
 
-    /** What happens first. */
+    /** Runs before the call to the chunk store. */
     @FunctionalInterface
     interface Hook {
         void run(ChunkAddress chunk) throws ChunkException;

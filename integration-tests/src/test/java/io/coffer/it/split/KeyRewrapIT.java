@@ -57,7 +57,7 @@ class KeyRewrapIT {
     private String key;
     private List<String> buckets;
 
-    /** What was written: bucket/key?versionId and the bytes. */
+    /** The bytes of each written version, by bucket, key and version id. */
     private final Map<Name, byte[]> written = new LinkedHashMap<>();
 
     private record Name(String bucket, String key, String version) {}

@@ -219,7 +219,7 @@ final class SplitStore implements AutoCloseable {
         return chunks;
     }
 
-    /** What a bucket group answers. */
+    /** Queries a bucket group. */
     <R extends Reply> R ask(GroupId group, Query<R> query) {
         return meta.client().query(group, query).join();
     }

@@ -105,7 +105,7 @@ public final class RawRequest {
         return send(answer -> RawResponse.read(answer, method));
     }
 
-    /** What becomes of an answer while it arrives. */
+    /** Consumes a response while it arrives. */
     @FunctionalInterface
     public interface Reader<T> {
         T read(InputStream answer) throws IOException;

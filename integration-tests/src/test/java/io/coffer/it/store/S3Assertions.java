@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** What tests of operations say often. */
+/** Common assertions of the tests of operations. */
 public final class S3Assertions {
     private S3Assertions() {}
 

@@ -75,7 +75,7 @@ public final class Store implements AutoCloseable {
         return StaticCredentialsProvider.create(AwsBasicCredentials.create(accessKey, secretKey));
     }
 
-    /** Of an account that {@link #newAccount} made. */
+    /** The id of an account that {@link #newAccount} made. */
     public String accountId() {
         return accountId;
     }

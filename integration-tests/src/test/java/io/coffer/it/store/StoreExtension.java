@@ -51,7 +51,7 @@ public final class StoreExtension implements ParameterResolver {
                 .store;
     }
 
-    /** What serves, stopped at the end of the run. */
+    /** The running server, which is stopped at the end of the run. */
     private static final class Running implements AutoCloseable {
         private final Path directory;
         private final Server server;

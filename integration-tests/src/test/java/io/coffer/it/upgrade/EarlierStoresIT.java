@@ -91,7 +91,7 @@ class EarlierStoresIT {
     void aStoreOfTheSecondReleaseOpens() throws Exception {
         Path second = EarlierRelease.program(EarlierRelease.SECOND);
         serve(second, this::writeAndStop);
-        // What it writes now is in its log alone.
+        // After the kill, these writes are only in its log.
         serve(second, (process, store) -> {
             assertThat(admin(process, "upgrade", "check").path("changes").toString())
                     .contains("changed in 0.3.0")
@@ -128,7 +128,7 @@ class EarlierStoresIT {
                         "ChangeVersion",
                         "DeleteObjects");
         serve(current, this::writeAndStop);
-        // What it writes now is in its log alone.
+        // After the kill, these writes are only in its log.
         serve(first, (process, store) -> {
             write(store);
             process.kill();
@@ -148,7 +148,7 @@ class EarlierStoresIT {
                 .hasMessageContaining("is of format " + KnownVersions.OWN.newest());
         assertThat(contents()).as("after the refused start").containsExactlyInAnyOrderEntriesOf(before);
 
-        // Of the chunks that the first release wrote, only the copies that the repair has made are left.
+        // The chunks that the first release wrote now survive only in the copies that the repair has made.
         Files.move(directory.resolve("a/disk"), directory.resolve("lost-a"));
         serve(current, (process, store) -> {
             assertThat(process.stop()).isZero();

@@ -34,7 +34,7 @@ final class LoadBalancer implements AutoCloseable {
     private final AtomicInteger turn = new AtomicInteger();
     private final List<URI> gateways;
 
-    /** @param adminInterfaces of the same gateways, in the same order */
+    /** @param adminInterfaces the admin addresses of the same gateways, in the same order */
     LoadBalancer(List<URI> gateways, List<URI> adminInterfaces) throws IOException {
         this.gateways = gateways;
         for (int i = 0; i < gateways.size(); i++) {

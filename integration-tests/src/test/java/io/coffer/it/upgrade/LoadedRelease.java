@@ -69,7 +69,7 @@ final class LoadedRelease implements JoinedCluster.Launcher {
         return new Loaded(() -> open(role, config, environment), log);
     }
 
-    /** What {@code coffer ROLE --config FILE} does. */
+    /** Starts a role, as {@code coffer ROLE --config FILE} does. */
     private AutoCloseable open(String role, Path config, Map<String, String> environment)
             throws ReflectiveOperationException {
         Thread.currentThread().setContextClassLoader(classes);
@@ -111,7 +111,7 @@ final class LoadedRelease implements JoinedCluster.Launcher {
         return constructor;
     }
 
-    /** What looks like a process. */
+    /** Presents a role in this JVM as a process. */
     private static final class Loaded extends Process {
         private final CompletableFuture<AutoCloseable> started = new CompletableFuture<>();
         private final CompletableFuture<Integer> ended = new CompletableFuture<>();

@@ -49,10 +49,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Gateways that switch the versioning of a bucket in two groups, and others that write and delete with a view of it that is up to a
- * second old, on one thread: rules, gateways' changes and caches and the finisher are the real ones; calls and time are simulated. Inside
- * any call another gateway may act, and a gateway may die before or behind it. What a change that was acknowledged promises holds for
- * every write and delete behind it: while versioning is enabled nothing that was there goes away.
+ * Gateways that switch the versioning of a bucket in two groups, and others that write and delete with a view of it
+ * that is up to a second old, on one thread: rules, gateways' changes and caches and the finisher are the real ones;
+ * calls and time are simulated. Inside any call another gateway may act, and a gateway may die before or behind it. An
+ * acknowledged change applies to every later write and delete: while versioning is enabled, no existing version is
+ * lost.
  */
 @Tag(Suite.STORAGE)
 @Tag(Suite.QUICK)
@@ -101,7 +102,10 @@ final class BucketSettingsSim {
         private final Gateway[] gateways;
         private final BucketFinisher finisher;
 
-        /** What versioning may be as far as clients can know: more than one while a change is under way or its gateway died. */
+        /**
+         * The versioning states that clients must consider possible: more than one while a change is under way or its
+         * gateway has died.
+         */
         private final Set<Versioning> possible = EnumSet.of(Versioning.UNVERSIONED);
 
         private int changes;
@@ -177,7 +181,7 @@ final class BucketSettingsSim {
                 }
             }
 
-            /** Who reads the setting may rely on what it reads. */
+            /** A client that reads the setting may rely on the result. */
             private void look() throws RequestException {
                 int begun = changes;
                 Bucket bucket = buckets.fetch("bucket");

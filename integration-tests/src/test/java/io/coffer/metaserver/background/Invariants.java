@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What must hold in a simulated cluster, judged by what is really on its disks. */
+/** The invariants of a simulated cluster, checked against the actual content of its disks. */
 final class Invariants {
     private final SimulatedCluster cluster;
 

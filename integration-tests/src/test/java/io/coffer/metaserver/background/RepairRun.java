@@ -36,7 +36,9 @@ final class RepairRun implements AutoCloseable {
     private final Shortages shortages;
     private final Balancing balancing;
 
-    /** Of a thousand events, how many are troubles. Some faults need many of them, and others need time between them. */
+    /**
+     * The number of troubles in a thousand events. Some faults need many of them, and others need time between them.
+     */
     private int troubles;
 
     private int pauses;

@@ -35,8 +35,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's chunks in memory, from one start of it to its end. What is on the disks outlives it; what it has learned by the way, such as
- * epochs that nobody fenced with, doesn't. Some commits of gateways are held up, in the network or in the disk, and a fence waits for the latter.
+ * One node's chunks in memory, from one start of it to its end. The disks' content outlives it; its volatile state,
+ * such as epochs that were learned without a fence, does not. Some commits of gateways are held up, in the network or
+ * in the disk, and a fence waits for the latter.
  */
 final class SimulatedChunks implements OwnChunks {
     // These are made once, because a stack trace costs more than a hundred calls.
@@ -53,7 +54,7 @@ final class SimulatedChunks implements OwnChunks {
     @SuppressWarnings("StaticAssignmentOfThrowable")
     private static final ChunkException NO_ROOM = new ChunkException(ChunkError.DISK_FULL, "the disk is full");
 
-    /** What is on a disk. */
+    /** The content of a disk. */
     static final class Content {
         final DiskId id;
         final TreeMap<Key, Stored> chunks = new TreeMap<>();
@@ -371,7 +372,7 @@ final class SimulatedChunks implements OwnChunks {
             throw NO_CHUNK;
         }
         if (stored.damaged) {
-            // What a read that fails leaves in the buffer must not count.
+            // The caller must ignore the bytes that a failed read leaves in the buffer.
             target.put((byte) ~stored.bytes[(int) offset]);
             reportDamaged(stored, "a read found it damaged");
             throw new ChunkException(ChunkError.CORRUPT, "the chunk is damaged");

@@ -61,7 +61,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
     static final AccountId OWNER = new AccountId("000000000001");
     static final Duration LOST_AFTER = Duration.ofMinutes(5);
 
-    /** Of each kind, in runs that keep to few volumes so that writes and repairs meet often. */
+    /** The volumes of each kind, in runs that keep to few volumes so that writes and repairs meet often. */
     private static final int FEW_VOLUMES = 3;
 
     private static final long SMALLEST_DISK_BYTES = 1L << 30;
@@ -200,7 +200,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
         return node.gone ? anyNode() : node;
     }
 
-    /** What is on a disk, or null if the disk is lost. */
+    /** The content of a disk, or null if the disk is lost. */
     SimulatedChunks.@Nullable Content content(Member.Location location) {
         return node(location.node()).disk(location.disk());
     }

@@ -48,7 +48,7 @@ final class SimulatedNetwork {
     private final Random random;
     private final Runnable meanwhile;
 
-    /** What is under way, and must not be begun again inside itself. */
+    /** The activities in progress, which must not be re-entered. */
     private final Set<Object> busy = new HashSet<>();
 
     private Host caller = metaservers;
@@ -56,7 +56,7 @@ final class SimulatedNetwork {
     private @Nullable Runnable interruption;
     private int callsLeft;
 
-    /** @param meanwhile what others do while a call is on its way */
+    /** @param meanwhile runs the other actors while a call is in flight */
     SimulatedNetwork(Random random, Runnable meanwhile) {
         this.random = random;
         this.meanwhile = meanwhile;

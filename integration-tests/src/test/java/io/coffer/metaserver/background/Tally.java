@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What has happened in runs of a simulation. A step is one event, or one call to a disk or to the metadata. */
+/** Counts the events in runs of a simulation. A step is one event, or one call to a disk or to the metadata. */
 final class Tally {
-    /** What a simulation is there for. */
+    /** The situations that a simulation is meant to reach. */
     enum Seen {
         OBJECT_WRITTEN,
         OBJECT_READ,
@@ -52,7 +52,7 @@ final class Tally {
         events++;
     }
 
-    /** @param fingerprint of the moment, by which two runs are told apart */
+    /** @param fingerprint a hash of the current state, by which two runs are told apart */
     void call(long fingerprint) {
         calls++;
         trace = 31 * trace + fingerprint + events;
