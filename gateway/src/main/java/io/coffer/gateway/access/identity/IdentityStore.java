@@ -27,9 +27,7 @@ record IdentityStore(MetadataService metadata, ClusterCredentials credentials) {
     }
 
     void requireOffered() throws RequestException {
-        if (!isOffered()) {
-            throw new RequestException(RequestError.UPGRADE_UNFINISHED);
-        }
+        metadata.requireVersion(KnownVersions.IDENTITIES, "Users, groups, roles and policies");
     }
 
     <R extends Reply> R ask(IdentityQuery<R> query) throws RequestException {

@@ -7,7 +7,6 @@ import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.identity.Password;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.cache.Recent;
-import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.nio.ByteBuffer;
@@ -37,9 +36,7 @@ final class RootPasswords {
     Optional<Password> change(
             AccountId account, NamedValue.Change<Optional<Password>, RequestException, RequestException> change)
             throws RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            throw new RequestException(RequestError.UPGRADE_UNFINISHED);
-        }
+        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Passwords of accounts");
         try {
             return of(account).update(change).value();
         } catch (RefusedException e) {

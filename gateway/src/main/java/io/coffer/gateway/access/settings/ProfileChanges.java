@@ -243,9 +243,7 @@ public final class ProfileChanges {
     }
 
     void requireOffered() throws RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_2)) {
-            throw new RequestException(RequestError.UPGRADE_UNFINISHED);
-        }
+        metadata.requireVersion(KnownVersions.RELEASE_0_2, "Changes of profiles");
     }
 
     static RequestException invalid(IllegalArgumentException cause) {

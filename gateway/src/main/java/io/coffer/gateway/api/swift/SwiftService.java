@@ -103,7 +103,7 @@ public final class SwiftService implements ExchangeHandler, Measured {
             call.reply(200, Headers.of("Content-Type", Listing.Format.JSON.contentType()), Capabilities.info());
             return;
         }
-        parts.bucketService().requireVersion(KnownVersions.RELEASE_0_3);
+        parts.metadata().requireVersion(KnownVersions.RELEASE_0_3, "Swift requests");
         if (read && SIGN_IN.contains(path)) {
             tokens.signIn(call, account -> urlOf(account, call.headers()));
         } else if (path.startsWith(Address.VERSION)) {

@@ -5,7 +5,6 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.cache.Recent;
-import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.InstantSource;
@@ -27,10 +26,7 @@ public final class StoredBranding {
     }
 
     public void set(Branding branding) throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            throw new RequestException(
-                    RequestError.UPGRADE_UNFINISHED, "Branding waits for 'coffer admin upgrade finish'.");
-        }
+        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Changes of the branding");
         value.update(_ -> branding);
         recent.forget(ValueNames.BRANDING);
     }

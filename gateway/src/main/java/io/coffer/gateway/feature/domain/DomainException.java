@@ -12,8 +12,7 @@ public final class DomainException extends Exception {
         INVALID_CERTIFICATE,
         NO_SUCH_DOMAIN,
         TAKEN,
-        TOO_MANY,
-        UPGRADE_UNFINISHED
+        TOO_MANY
     }
 
     DomainException(Reason reason, String message) {

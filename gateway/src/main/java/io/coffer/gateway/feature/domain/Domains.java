@@ -55,11 +55,7 @@ public final class Domains {
     public Domain add(String typed, HostMatch.Kind kind, Bucket bucket, @Nullable DomainCertificate certificate)
             throws DomainException, RefusedException, RequestException {
         String name = DomainName.of(typed);
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_2)) {
-            throw new DomainException(
-                    Reason.UPGRADE_UNFINISHED,
-                    "domains need version " + KnownVersions.RELEASE_0_2 + " of the cluster: finish the upgrade");
-        }
+        metadata.requireVersion(KnownVersions.RELEASE_0_2, "Custom domains");
         requireNotTheStores(name);
         requireFree(all(), name);
         Domain plain = new Domain(name, kind, bucket.qualifiedName(), bucket.id(), 0, 0);

@@ -82,7 +82,7 @@ public final class Notifications {
                 && !buckets.find(bucket.id()).orElse(bucket).settings().hasChangeLog()) {
             return;
         }
-        buckets.requireVersion(KnownVersions.RELEASE_0_3);
+        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Event notifications");
         List<String> known =
                 subscriptions(bucket).stream().map(Subscription::consumer).toList();
         Author author = Author.of(request, metadata);
@@ -120,7 +120,7 @@ public final class Notifications {
                 }
                 if (EventNames.matches(event, EventNames.RETENTION_PUT)) {
                     // A gateway of an earlier release would pass over these events.
-                    buckets.requireVersion(KnownVersions.RELEASE_0_4);
+                    metadata.requireVersion(KnownVersions.RELEASE_0_4, "Events about retention");
                 }
             }
             if (!ids.add(rule.id())) {

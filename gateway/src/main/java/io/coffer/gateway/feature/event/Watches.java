@@ -77,7 +77,7 @@ public final class Watches {
     public S3Response.Body open(
             Bucket bucket, NotificationConfiguration.Rule rule, boolean attributed, Function<Bucket, List<Need>> needs)
             throws RequestException {
-        buckets.requireVersion(KnownVersions.RELEASE_0_3);
+        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Event notifications");
         buckets.settle(
                 bucket.settings().hasChangeLog()
                         ? bucket

@@ -87,7 +87,10 @@ public final class Inventories implements Measured {
     public void put(Bucket bucket, InventoryConfiguration asked, Request request) throws RequestException {
         boolean ofHolds = asked.fields().contains(InventoryConfiguration.Field.EVENT_HOLD_STATUS)
                 || asked.fields().contains(InventoryConfiguration.Field.EVENT_HOLD_DURATION);
-        parts.buckets().requireVersion(ofHolds ? KnownVersions.RELEASE_0_4 : KnownVersions.RELEASE_0_3);
+        if (ofHolds) {
+            parts.metadata().requireVersion(KnownVersions.RELEASE_0_4, "Inventories of event holds");
+        }
+        parts.metadata().requireVersion(KnownVersions.RELEASE_0_3, "Inventories");
         put(bucket, asked, destinations.accept(bucket, asked, request));
     }
 

@@ -4,7 +4,6 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
-import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.nio.ByteBuffer;
@@ -40,10 +39,7 @@ public final class StoredPrices {
 
     /** Adds a list, or replaces the one that begins in the same month. */
     public void put(PriceList list) throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            throw new RequestException(
-                    RequestError.UPGRADE_UNFINISHED, "Prices wait for 'coffer admin upgrade finish'.");
-        }
+        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Prices");
         value.update(lists -> Stream.concat(without(lists, list.from()), Stream.of(list))
                 .sorted(Comparator.comparing(PriceList::from))
                 .toList());

@@ -155,7 +155,7 @@ public final class Replications implements Measured {
         if (wanted.isEmpty() && of(bucket).configured().isEmpty()) {
             return;
         }
-        site.subscriptions().buckets().requireVersion(KnownVersions.RELEASE_0_3);
+        site.metadata().requireVersion(KnownVersions.RELEASE_0_3, "Replication rules");
         if (!wanted.isEmpty() && bucket.versioning() != Versioning.ENABLED) {
             throw new RequestException(
                     RequestError.INVALID_REQUEST,

@@ -5,7 +5,6 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Step;
-import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
@@ -65,12 +64,7 @@ public final class Verifications {
     /** Starts a verification with a share for each gateway that is up. Returns false if another one is running. */
     public boolean start(Cursor start, int parallel, Duration within) throws RequestException, RefusedException {
         int version = start.scope().readsTiers() ? KnownVersions.RELEASE_0_4 : KnownVersions.RELEASE_0_3;
-        if (!metadata.hasReached(version)) {
-            throw new RefusedException(
-                    Refusal.VERSION_TOO_LOW,
-                    "a background verification needs cluster version " + version
-                            + ": run 'coffer admin upgrade finish' first");
-        }
+        metadata.requireVersion(version, "Background verifications");
         long revision = current.read().revision();
         if (status().filter(last -> last.state() == State.RUNNING).isPresent()) {
             return false;

@@ -11,7 +11,6 @@ import io.coffer.common.metadata.change.ChangeCursor;
 import io.coffer.common.metadata.change.ChangeLogsReply;
 import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.change.ChangeTotals;
-import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.AllGroups;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
@@ -172,9 +171,7 @@ public final class ChangeLogs {
 
     /** Sets the limit of each group. */
     public void limit(long maxBytes) throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            throw new RequestException(RequestError.UPGRADE_UNFINISHED);
-        }
+        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Limits of change logs");
         new AllGroups(metadata, maps.get()).submit(new ChangeCommand.LimitChangeLogs(maxBytes));
     }
 }

@@ -24,7 +24,7 @@ import java.util.Optional;
 public record BucketSearch(MetadataService metadata) {
     /** InvalidBucketState if the order needs an index that is not complete. */
     public SearchPage page(Bucket bucket, Search search, SearchPosition from, int limit) throws RequestException {
-        requireVersion();
+        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Search indexes");
         try {
             return metadata.following(bucket, now -> merged(now, search, from, limit));
         } catch (RefusedException e) {
@@ -79,12 +79,6 @@ public record BucketSearch(MetadataService metadata) {
             });
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
-        }
-    }
-
-    private void requireVersion() throws RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            throw new RequestException(RequestError.UPGRADE_UNFINISHED);
         }
     }
 }

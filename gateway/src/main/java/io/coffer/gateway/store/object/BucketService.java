@@ -272,11 +272,9 @@ public final class BucketService {
         }
     }
 
-    /** UpgradeUnfinished unless the cluster has this version, for a document that earlier releases would misread. */
-    public void requireVersion(int version) throws RequestException {
-        if (!metadata.hasReached(version)) {
-            throw new RequestException(RequestError.UPGRADE_UNFINISHED);
-        }
+    /** Calls {@link MetadataService#requireVersion}, for a document that earlier releases would misread. */
+    public void requireVersion(int version, String features) throws RequestException {
+        metadata.requireVersion(version, features);
     }
 
     /** Stores a document in the place of the one before. */

@@ -117,9 +117,7 @@ public final class Replicas {
 
     private Reply submit(Bucket bucket, ObjectVersion version, @Nullable Payload payload)
             throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            throw new RequestException(RequestError.UPGRADE_UNFINISHED);
-        }
+        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Replicas");
         EventHolds.requireStorable(metadata, version.attributes());
         return metadata.submit(
                 bucket, version.key(), partition -> new ReplicaCommand.PutReplica(partition, version, payload, false));

@@ -7,7 +7,6 @@ import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.seal.Sealer;
-import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.outbound.OutboundGuard;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -113,10 +112,7 @@ public final class Remotes implements AutoCloseable {
 
     /** Adds or replaces a remote that {@link #sealed} has returned. */
     public void put(Remote remote) throws RefusedException, RequestException {
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            throw new RequestException(
-                    RequestError.UPGRADE_UNFINISHED, "Remotes wait for 'coffer admin upgrade finish'.");
-        }
+        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Remotes");
         stored.update(remotes -> {
             List<Remote> next = Stream.concat(without(remotes, remote.name()).stream(), Stream.of(remote))
                     .sorted(Comparator.comparing(Remote::name))

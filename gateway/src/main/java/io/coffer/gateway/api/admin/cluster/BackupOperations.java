@@ -17,7 +17,6 @@ import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Times;
-import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.Duration;
@@ -151,11 +150,10 @@ final class BackupOperations {
         String sessionToken = request.optional("sessionToken");
         String authorities = request.optional("authorities");
         // A metaserver of an earlier release would drop both when it rewrites the agenda.
-        if (!(sessionToken.isEmpty() && authorities.isEmpty()) && !metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            throw new RequestException(
-                    RequestError.UPGRADE_UNFINISHED,
-                    "A backup with temporary keys or a certificate authority of its own waits for 'coffer admin upgrade finish'."
-                            + " Until then, do without AWS_SESSION_TOKEN, AWS_CA_BUNDLE and --ca-file.");
+        if (!sessionToken.isEmpty() || !authorities.isEmpty()) {
+            metadata.requireVersion(
+                    KnownVersions.RELEASE_0_3,
+                    "Backups with temporary keys (AWS_SESSION_TOKEN) or their own certificate authority (AWS_CA_BUNDLE, --ca-file)");
         }
         return new BackupOrder(
                 request.required("location"),

@@ -110,7 +110,7 @@ final class DrainOperations {
         boolean force = request.switchedOn("force");
         ClusterMap map = map();
         Disk disk = DiskOperations.disk(map, request);
-        UpgradeOperations.require(metadata, KnownVersions.RELEASE_0_3, "the drain of a single disk");
+        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Drains of single disks");
         if (!force && !map.isDraining(disk.id()) && disk.isInUse(map.nodes().get(disk.node()))) {
             requireFinishable(
                     map.with(disk.withDraining(true)), other -> other.id().equals(disk.id()), "disk " + disk.id());

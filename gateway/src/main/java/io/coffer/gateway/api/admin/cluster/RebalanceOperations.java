@@ -122,16 +122,9 @@ final class RebalanceOperations {
 
     private RebalanceStatus prefer(String label) throws RefusedException, RequestException {
         RebalancePreference preference = parse(label);
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            throw new RefusedException(Refusal.VERSION_TOO_LOW, needsUpgrade());
-        }
+        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Preferences for rebalancing");
         preference.store(metadata);
         return preview(label).status();
-    }
-
-    private static String needsUpgrade() {
-        return "rebalancing by bytes needs cluster version " + KnownVersions.RELEASE_0_3
-                + ": run 'coffer admin upgrade finish' first";
     }
 
     private static RebalancePreference parse(String label) throws RefusedException {
@@ -162,7 +155,10 @@ final class RebalanceOperations {
                 paused
                         ? "PAUSED"
                         : byBytes || !plan.moves().isEmpty() ? plan.state().name() : RebalancePlan.State.LIMITED.name(),
-                byBytes ? advice : needsUpgrade(),
+                byBytes
+                        ? advice
+                        : "rebalancing by bytes needs cluster version " + KnownVersions.RELEASE_0_3
+                                + ": run 'coffer admin upgrade finish' first",
                 preference.label(),
                 percent(plan.imbalance()),
                 percent(plan.plannedImbalance()),

@@ -243,10 +243,7 @@ public final class SplitRoutes {
             throw new AdminException(
                     409, "OneProcess", "a single-node deployment has one group for all buckets, and never splits it");
         }
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            throw new AdminException(
-                    409, "UpgradeUnfinished", "groups are split only after 'coffer admin upgrade finish'");
-        }
+        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Splits of groups");
         return bucket;
     }
 

@@ -198,14 +198,4 @@ final class UpgradeOperations {
     private ClusterMap map() throws RefusedException, RequestException {
         return metadata.query(new ClusterQuery.GetClusterMap()).map();
     }
-
-    /** Refuses a feature that the cluster version does not have yet. */
-    static void require(MetadataService metadata, int version, String feature) throws AdminException, RequestException {
-        if (!metadata.hasReached(version)) {
-            throw new AdminException(
-                    409,
-                    "UpgradeUnfinished",
-                    feature + " needs version " + version + " of the cluster: run 'coffer admin upgrade finish'");
-        }
-    }
 }

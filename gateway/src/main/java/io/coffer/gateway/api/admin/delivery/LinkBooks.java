@@ -39,9 +39,7 @@ final class LinkBooks {
 
     /** Changes the book as it is stored by then, and drops the links that have ended. */
     void change(Bucket bucket, Change change) throws RequestException {
-        if (!parts.metadata().hasReached(KnownVersions.RELEASE_0_2)) {
-            throw new RequestException(RequestError.UPGRADE_UNFINISHED);
-        }
+        parts.metadata().requireVersion(KnownVersions.RELEASE_0_2, "Links");
         parts.buckets().change(bucket, DocumentKind.DELIVERY, before -> {
             LinkBook after =
                     change.of(before == null ? LinkBook.EMPTY : live(LinkBook.open(sealer, bucket.id(), before)));

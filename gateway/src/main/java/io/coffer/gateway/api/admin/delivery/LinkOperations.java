@@ -211,9 +211,7 @@ final class LinkOperations {
         if (!call.lists(prefix)) {
             throw Callers.lacking("s3:ListBucket with the folder as the prefix");
         }
-        if (!parts.metadata().hasReached(KnownVersions.RELEASE_0_3)) {
-            throw new RequestException(RequestError.UPGRADE_UNFINISHED);
-        }
+        parts.metadata().requireVersion(KnownVersions.RELEASE_0_3, "Links with a listing");
     }
 
     /** A prefix always means a folder, so a link for {@code a} never opens {@code ab/}. */

@@ -123,7 +123,6 @@ final class DomainOperations {
                 case NO_SUCH_DOMAIN -> new AdminException(404, "NoSuchDomain", why);
                 case TAKEN -> new AdminException(409, "DomainTaken", why);
                 case TOO_MANY -> new AdminException(409, "TooManyDomains", why);
-                case UPGRADE_UNFINISHED -> new AdminException(409, "UpgradeUnfinished", why);
             };
         }
     }

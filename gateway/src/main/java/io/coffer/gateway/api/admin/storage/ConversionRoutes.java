@@ -94,7 +94,7 @@ final class ConversionRoutes {
     private ListedConversion convert(AdminRequest request) throws AdminException, RefusedException, RequestException {
         String typed = request.required("policy");
         Bucket bucket = named.visible(request);
-        policies.requireVersion(KnownVersions.RELEASE_0_3, "conversions");
+        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Conversions");
         ClusterMap map = protections.currentMap();
         ProtectionPolicy policy = ProtectionOperations.find(map, typed);
         policies.requirePossible(map, policy);

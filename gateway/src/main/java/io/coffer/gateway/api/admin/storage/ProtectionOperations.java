@@ -86,9 +86,9 @@ final class ProtectionOperations {
         ClusterMap map = protections.currentMap();
         if (!map.policies().containsKey(name)) {
             if (!PolicyDefinition.perSite(policy).isEmpty()) {
-                requireVersion(KnownVersions.RELEASE_0_3, "schemes for each site");
+                metadata.requireVersion(KnownVersions.RELEASE_0_3, "Schemes for each site");
             } else if (!policy.sites().isAny()) {
-                requireVersion(KnownVersions.RELEASE_0_2, "policies for some sites");
+                metadata.requireVersion(KnownVersions.RELEASE_0_2, "Policies for some sites");
             }
 
             PolicyDefinition.requireSitesExist(map, policy);
@@ -176,18 +176,8 @@ final class ProtectionOperations {
         }
     }
 
-    private void requireOffered() throws AdminException, RequestException {
-        requireVersion(KnownVersions.ERASURE_CODES, "protection policies");
-    }
-
-    void requireVersion(int version, String what) throws AdminException, RequestException {
-        if (!metadata.hasReached(version)) {
-            throw new AdminException(
-                    409,
-                    "UpgradeUnfinished",
-                    what + " need version " + version
-                            + " of the cluster: finish the upgrade with 'coffer admin upgrade finish'");
-        }
+    private void requireOffered() throws RequestException {
+        metadata.requireVersion(KnownVersions.ERASURE_CODES, "Protection policies");
     }
 
     void requirePossible(ClusterMap map, ProtectionPolicy policy) throws AdminException {

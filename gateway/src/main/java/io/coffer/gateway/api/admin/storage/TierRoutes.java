@@ -228,7 +228,7 @@ public final class TierRoutes {
                         || !request.optional("remoteClass").isEmpty())) {
             throw AdminException.invalid("only a remote tier can be an archive, have a remote class or be taken over");
         }
-        policies.requireVersion(KnownVersions.RELEASE_0_3, "storage classes");
+        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Storage classes");
         StorageClass.Tier tier = isRemote ? place(request) : null;
         ProtectionPolicy policy =
                 isRemote ? null : ProtectionOperations.find(protections.currentMap(), request.required("policy"));

@@ -5,7 +5,6 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.seal.Sealer;
-import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.io.IOException;
@@ -78,14 +77,9 @@ public final class EventTargets {
             throw new IllegalArgumentException(
                     "an account can only have webhooks; an operator adds brokers for the cluster");
         }
-        if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
-            throw new RequestException(
-                    RequestError.UPGRADE_UNFINISHED, "Events wait for 'coffer admin upgrade finish'.");
-        }
-        if (setsAside && !metadata.hasReached(KnownVersions.RELEASE_0_4)) {
-            throw new RequestException(
-                    RequestError.UPGRADE_UNFINISHED,
-                    "Events can be set aside only after 'coffer admin upgrade finish'.");
+        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Event targets");
+        if (setsAside) {
+            metadata.requireVersion(KnownVersions.RELEASE_0_4, "Targets that set events aside");
         }
         ByteBuffer sealed = sealer.seal(id.consumer(), JSON.writeValueAsBytes(secrets));
         EventTarget target = new EventTarget(

@@ -124,7 +124,7 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
      */
     public void start(Bucket bucket, RemoteBucket source, boolean writeBack) throws IOException, RequestException {
         BucketService buckets = site.subscriptions().buckets();
-        buckets.requireVersion(KnownVersions.RELEASE_0_3);
+        site.metadata().requireVersion(KnownVersions.RELEASE_0_3, "Adoptions of stores");
         require(of(bucket).isEmpty(), "The bucket is already adopting a store.");
         require(
                 site.objects().versions().list(bucket, "", "", 0, 1).isEmpty(),

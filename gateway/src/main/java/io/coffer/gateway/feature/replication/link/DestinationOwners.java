@@ -85,11 +85,8 @@ public record DestinationOwners(Site site) {
 
     /** @param accounts the ids of the only owners from now on; none to free the bucket */
     public void assign(RemoteBucket place, List<String> accounts) throws RequestException {
-        if (!prepare()) {
-            throw new RequestException(
-                    RequestError.UPGRADE_UNFINISHED,
-                    "The owners of destinations wait for 'coffer admin upgrade finish'.");
-        }
+        site.metadata().requireVersion(KnownVersions.RELEASE_0_4, "Owners of destinations");
+        prepare();
         claims().change(place, _ -> accounts);
     }
 

@@ -167,7 +167,7 @@ public record ReplicaReceiver(Site site) {
 
     /** Describes a bucket, with a page of its versions if the question asks for them. The sender sees only the keys that it may replicate. */
     public byte[] describe(Bucket bucket, ByteBuffer body, @Nullable Request sender) throws RequestException {
-        site.subscriptions().buckets().requireVersion(KnownVersions.RELEASE_0_3);
+        site.metadata().requireVersion(KnownVersions.RELEASE_0_3, "Replicas");
         ReplicaQuestion question;
         try {
             question = Messages.parse(ReplicaQuestion.parser(), body);

@@ -18,7 +18,6 @@ import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.identity.AccountKeys;
-import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.Regions;
 import io.coffer.gateway.core.switches.SwitchSource;
@@ -226,10 +225,7 @@ public final class Pairs implements Measured {
     }
 
     PairMember self() throws RefusedException, RequestException {
-        if (!parts.metadata().hasReached(KnownVersions.RELEASE_0_3)) {
-            throw new RequestException(
-                    RequestError.UPGRADE_UNFINISHED, "Pairing waits for 'coffer admin upgrade finish'.");
-        }
+        parts.metadata().requireVersion(KnownVersions.RELEASE_0_3, "Pairs of sites");
         Account root = root(parts.metadata());
         return new PairMember(
                 String.valueOf(

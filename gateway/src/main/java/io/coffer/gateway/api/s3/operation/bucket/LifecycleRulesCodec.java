@@ -50,7 +50,7 @@ record LifecycleRulesCodec(
             throw request.switches().notOffered(Switch.LIFECYCLE);
         }
         if (asked.rules().stream().anyMatch(LifecycleRule::extendsAmazons)) {
-            changes.requireVersion(KnownVersions.RELEASE_0_3);
+            changes.requireVersion(KnownVersions.RELEASE_0_3, "Lifecycle rules with Coffer's extensions");
         }
         for (String name : asked.rules().stream()
                 .flatMap(rule -> rule.transitions().stream())

@@ -75,7 +75,7 @@ public final class PutBucketPolicy implements Operation {
                 .toLowerCase(Locale.ROOT)
                 .contains("s3:object-lock-event-hold")) {
             // The same holds for the condition keys of event holds.
-            changes.requireVersion(KnownVersions.RELEASE_0_4);
+            changes.requireVersion(KnownVersions.RELEASE_0_4, "Conditions on event holds");
         }
         KnownAccounts.Now known = accounts.now();
         for (PrincipalName name : policy.principals()) {
