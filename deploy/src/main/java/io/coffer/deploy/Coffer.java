@@ -66,10 +66,8 @@ public final class Coffer implements Callable<Integer> {
 
     /** Runs one command line and returns its exit code; separate from {@link #main} so that tests can call it. */
     static int run(String... args) {
-        CommandLine coffer = withHelp(commands(args));
-        // It comes last, because picocli asks for the version whenever a subcommand inherits it, which slows the start.
-        coffer.getCommandSpec().versionProvider(new Version());
-        return coffer.setExecutionStrategy(AdminCommand::execute)
+        return withHelp(commands(args))
+                .setExecutionStrategy(Coffer::execute)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((wrong, _) -> wrongUsage(wrong))
                 .setExecutionExceptionHandler((failure, _, _) -> {
@@ -77,6 +75,12 @@ public final class Coffer implements Callable<Integer> {
                     return CommandLine.ExitCode.SOFTWARE;
                 })
                 .execute(args);
+    }
+
+    private static int execute(CommandLine.ParseResult parsed) {
+        // It comes last: picocli asks for the version whenever a subcommand inherits it, which slows the start.
+        parsed.asCommandLineList().forEach(command -> command.getCommandSpec().versionProvider(new Version()));
+        return AdminCommand.execute(parsed);
     }
 
     static CommandLine commands(String... args) {

@@ -2,16 +2,29 @@ package io.coffer.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.deploy.config.ProgramVersion;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class CofferTest {
-    @Test
-    void versionIsAnsweredWithSuccess() {
-        assertThat(Coffer.run("--version")).isZero();
+    @ParameterizedTest
+    @ValueSource(strings = {"--version", "server -V", "cluster status --version", "admin kms key create -V"})
+    void everyCommandPrintsTheVersion(String line) {
+        PrintStream before = System.out;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            assertThat(Coffer.run(line.split(" ", -1))).isZero();
+        } finally {
+            System.setOut(before);
+        }
+        assertThat(printed.toString(StandardCharsets.UTF_8).lines())
+                .containsOnlyOnce("coffer " + ProgramVersion.text());
     }
 
     @Test
