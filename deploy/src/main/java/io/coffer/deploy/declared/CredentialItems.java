@@ -1,7 +1,7 @@
 package io.coffer.deploy.declared;
 
+import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.deploy.client.StoreClient;
-import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.core.json.JsonReader;
 import java.io.IOException;
 import java.util.HashMap;
@@ -115,7 +115,7 @@ final class CredentialItems {
     }
 
     private Finding compareOwner(Store store, JsonNode key, String user) throws IOException {
-        if (key.path("description").asString("").equals(AccountKeys.ROOT_KEY)) {
+        if (key.path("description").asString("").equals(AccessKey.ROOT_KEY)) {
             return Finding.conflict("this is the key that the store is started with");
         }
         return key.path("accountId").asString("-").equals(store.accountId(account))

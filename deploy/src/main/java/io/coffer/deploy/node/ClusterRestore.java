@@ -25,7 +25,6 @@ import io.coffer.deploy.backup.RestoreSource;
 import io.coffer.deploy.config.MetaserverConfig;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
-import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.metaserver.MetaServerIdentity;
 import io.coffer.metaserver.MetadataRestore;
 import io.coffer.metaserver.consensus.LogPosition;
@@ -163,7 +162,7 @@ public final class ClusterRestore {
                 .toList()) {
             for (AccessKey own :
                     states.ask(new AccountQuery.ListAccessKeys(account.id())).keys()) {
-                if (own.description().equals(AccountKeys.ROOT_KEY)) {
+                if (own.isRootKey()) {
                     byte[] secret = key.sealer(random).open(own.accessKey(), own.sealedSecret());
                     return Optional.of(
                             new RootCredentials(own.accessKey(), new String(secret, StandardCharsets.UTF_8), false));

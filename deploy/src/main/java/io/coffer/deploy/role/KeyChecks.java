@@ -14,7 +14,6 @@ import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.Sealer;
 import io.coffer.deploy.config.RootCredentials;
-import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.core.http.TlsIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,9 +50,7 @@ public record KeyChecks(List<AccessKey> secrets) {
     public static Optional<RootCredentials> currentRoot(MetadataClient metadata, ClusterKey key) throws IOException {
         try {
             return ofRoot(running(metadata)).stream()
-                    .filter(own -> own.description().equals(AccountKeys.ROOT_KEY)
-                            && own.user().isEmpty()
-                            && !own.isLimited())
+                    .filter(own -> own.isRootKey() && own.user().isEmpty() && !own.isLimited())
                     .flatMap(own -> open(own, key.sealer(new SecureRandom())).stream()
                             .map(secret -> new RootCredentials(
                                     own.accessKey(), new String(secret, StandardCharsets.UTF_8), false)))

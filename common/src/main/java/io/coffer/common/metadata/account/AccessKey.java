@@ -26,6 +26,12 @@ public record AccessKey(
         String policy,
         long expiresMillis,
         Rotation rotation) {
+    /** The description that tells the key given at the start from those made later. */
+    public static final String ROOT_KEY = "root credentials";
+
+    /** The description of the key that a pairing makes. It belongs to its site, and ends with the pairing. */
+    public static final String PAIR_KEY = "the other site of the pair";
+
     /**
      * The last time that the key got a new secret.
      *
@@ -62,6 +68,16 @@ public record AccessKey(
     /** Whether it may do all that its account may, as every key could before there were users. */
     public boolean hasAllRights() {
         return user.isEmpty() && !isLimited();
+    }
+
+    /** Whether a key of the root account is the one that the store is started with. The caller checks the account. */
+    public boolean isRootKey() {
+        return description.equals(ROOT_KEY);
+    }
+
+    /** Whether a key of the root account is the one that the other site of a pair signs with. The caller checks the account. */
+    public boolean isPairKey() {
+        return description.equals(PAIR_KEY);
     }
 
     @Override

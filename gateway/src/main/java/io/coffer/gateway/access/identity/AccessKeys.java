@@ -244,15 +244,12 @@ public final class AccessKeys {
             EntityLimits.checkDescription(key.description(), MAX_DESCRIPTION);
             // The key with this description is replaced at the next start of the store.
             EntityLimits.valid(
-                    !key.description().equals(AccountKeys.ROOT_KEY)
-                            && (before == null || !before.description().equals(AccountKeys.ROOT_KEY)),
-                    "The description '" + AccountKeys.ROOT_KEY
-                            + "' belongs to the key that the store is started with.");
+                    !key.isRootKey() && (before == null || !before.isRootKey()),
+                    "The description '" + AccessKey.ROOT_KEY + "' belongs to the key that the store is started with.");
             // Under another description, the key would be copied to the other site and outlive the pairing.
             EntityLimits.valid(
-                    !key.description().equals(AccountKeys.PAIR_KEY)
-                            && (before == null || !before.description().equals(AccountKeys.PAIR_KEY)),
-                    "The description '" + AccountKeys.PAIR_KEY + "' belongs to the key of a pairing.");
+                    !key.isPairKey() && (before == null || !before.isPairKey()),
+                    "The description '" + AccessKey.PAIR_KEY + "' belongs to the key of a pairing.");
         }
         if (!key.policy().isEmpty() && (before == null || !before.policy().equals(key.policy()))) {
             EntityLimits.checkPolicy(key.policy());

@@ -22,12 +22,6 @@ public final class AccountKeys {
     private static final int ACCOUNT_ID_DIGITS = 12;
     private static final int CANONICAL_ID_BYTES = 32;
 
-    /** The description that tells the key given at the start from those made later. */
-    public static final String ROOT_KEY = "root credentials";
-
-    /** The description of the key that a pairing makes. It belongs to its site, and ends with the pairing. */
-    public static final String PAIR_KEY = "the other site of the pair";
-
     /** Ids are random; more collisions than this in a row are something else. */
     private static final int MAX_ATTEMPTS = 5;
 
@@ -112,12 +106,12 @@ public final class AccountKeys {
         for (AccessKey key : keys(root)) {
             if (key.accessKey().equals(accessKey) && key.enabled() && !key.isLimited() && opensTo(key, secretKey)) {
                 there = true;
-            } else if (key.accessKey().equals(accessKey) || key.description().equals(ROOT_KEY)) {
+            } else if (key.accessKey().equals(accessKey) || key.isRootKey()) {
                 metadata.submit(new AccountCommand.DeleteAccessKey(key.accessKey()));
             }
         }
         if (!there) {
-            createKey(root, new NewKey(accessKey, secretKey), ROOT_KEY);
+            createKey(root, new NewKey(accessKey, secretKey), AccessKey.ROOT_KEY);
         }
     }
 

@@ -3,7 +3,6 @@ package io.coffer.gateway.api.minio;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.User;
-import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.core.error.RequestException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -72,8 +71,6 @@ record Owner(String name, @Nullable User user) {
 
     /** Whether a key of this owner is a service account, rather than a user's own key or the root key that the store is started with. */
     boolean isServiceAccount(AccessKey key) {
-        return user == null
-                ? !key.description().equals(AccountKeys.ROOT_KEY)
-                : !key.accessKey().equals(user.name());
+        return user == null ? !key.isRootKey() : !key.accessKey().equals(user.name());
     }
 }

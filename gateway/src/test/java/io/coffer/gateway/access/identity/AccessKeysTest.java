@@ -89,7 +89,7 @@ final class AccessKeysTest extends IdentityFixture {
     void theKeyOfAPairingKeepsTheDescriptionByWhichItIsDeleted() throws Exception {
         AccountKeys accounts = new AccountKeys(
                 new MetadataService(group, clock, Random::new, Duration.ofMillis(50)), sealer, new SecureRandom());
-        String id = accounts.createKey(root.id(), AccountKeys.PAIR_KEY).accessKey();
+        String id = accounts.createKey(root.id(), AccessKey.PAIR_KEY).accessKey();
         AccessKey ofPair = here.keys().find(id).orElseThrow().key();
 
         assertThatThrownBy(() -> here.keys().change(OPERATOR, ofPair, key -> key.withDescription("west")))
@@ -99,7 +99,7 @@ final class AccessKeysTest extends IdentityFixture {
                                 OPERATOR,
                                 root.id(),
                                 "",
-                                new AccessKeys.Wanted("", "", "", AccountKeys.PAIR_KEY, "", 0, true)))
+                                new AccessKeys.Wanted("", "", "", AccessKey.PAIR_KEY, "", 0, true)))
                 .hasMessageContaining("belongs to the key of a pairing");
     }
 

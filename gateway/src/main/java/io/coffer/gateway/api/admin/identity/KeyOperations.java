@@ -173,7 +173,7 @@ final class KeyOperations {
 
     /** The next start would silently bring the old secret back. */
     private static void refuseConfigured(OwnedKey owned, String what) throws AdminException {
-        if (owned.account().root() && owned.key().description().equals(AccountKeys.ROOT_KEY)) {
+        if (owned.account().root() && owned.key().isRootKey()) {
             throw new AdminException(
                     409,
                     "RootKey",

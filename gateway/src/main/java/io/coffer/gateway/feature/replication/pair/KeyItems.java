@@ -8,7 +8,6 @@ import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.KeysReply;
 import io.coffer.common.metadata.identity.ResolvedReply;
 import io.coffer.gateway.access.auth.SecretSealer;
-import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.nio.ByteBuffer;
@@ -46,9 +45,7 @@ record KeyItems(MetadataService metadata, SecretSealer sealer) implements ItemKi
     }
 
     private static boolean isOfSite(AccessKey key, AccountId root) {
-        return key.account().equals(root)
-                && key.user().isEmpty()
-                && List.of(AccountKeys.ROOT_KEY, AccountKeys.PAIR_KEY).contains(key.description());
+        return key.account().equals(root) && key.user().isEmpty() && (key.isRootKey() || key.isPairKey());
     }
 
     private boolean isOfSite(AccessKey key) throws RefusedException, RequestException {

@@ -403,7 +403,7 @@ public final class Pairs implements Measured {
     private PairCalls.Way newWay(String address, String ca) throws RefusedException, RequestException {
         String region = Regions.of(parts.switches().ofCluster()).standard();
         AccountKeys.NewKey key =
-                parts.accounts().createKey(root(parts.metadata()).id(), AccountKeys.PAIR_KEY);
+                parts.accounts().createKey(root(parts.metadata()).id(), AccessKey.PAIR_KEY);
         return new PairCalls.Way(address, region, ca, key.accessKey(), key.secretKey());
     }
 
@@ -455,8 +455,7 @@ public final class Pairs implements Measured {
 
     private void deleteKeysBut(String kept) throws RefusedException, RequestException {
         for (AccessKey key : parts.accounts().keys(root(parts.metadata()).id())) {
-            if (key.description().equals(AccountKeys.PAIR_KEY)
-                    && !key.accessKey().equals(kept)) {
+            if (key.isPairKey() && !key.accessKey().equals(kept)) {
                 parts.accounts().deleteKey(key.accessKey());
             }
         }
