@@ -28,6 +28,7 @@ import io.coffer.common.io.fault.Attempt.Operation;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultyFileSystem;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.cluster.MissedWrite;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand.MemberCaughtUp;
@@ -370,7 +371,7 @@ final class DataServerTest {
                         time,
                         time,
                         random),
-                new RepairEngine.Pace(1 << 20, Duration.ofDays(7)),
+                RepairEngine.Pace.forDisks(1, 1 << 20, Duration.ofDays(7), RepairEngine.Pace.DEFAULT_MOVE_PERCENT),
                 queue);
     }
 
@@ -414,7 +415,7 @@ final class DataServerTest {
         group.tell(new VolumeCommand.MarkBehind(Collections.nCopies(marks, new MissedWrite(VOLUME, 4, 1, 2))));
         run(engine, () -> !group.commands().isEmpty());
         assertThat(group.commands()).singleElement().isInstanceOfSatisfying(MemberCaughtUp.class, told -> {
-            assertThat(told).isEqualTo(new MemberCaughtUp(VOLUME, 1, 4, marks, told.sequence()));
+            assertThat(told).isEqualTo(TestValues.memberCaughtUp(VOLUME, 1, 4, marks, told.sequence()));
             assertThat(told.sequence()).as("behind what was copied").isGreaterThanOrEqualTo(29);
         });
         for (long number = 1; number < 30; number++) {

@@ -139,9 +139,6 @@ public final class OperationCatalog {
      */
     public record Extension(Operation operation, String description) {}
 
-    /** An operation that is answered with 501. */
-    public record Unoffered(String name, String reason) {}
-
     /** The operations, wired. */
     public OperationCatalog(Parts parts) {
         MetadataService metadata = parts.metadata();
@@ -291,49 +288,5 @@ public final class OperationCatalog {
 
     public List<Offered> offered() {
         return List.copyOf(offered);
-    }
-
-    /** The S3 operations that this server lacks. */
-    public static List<Unoffered> unoffered() {
-        List<Unoffered> all = new ArrayList<>();
-        refuse(
-                all,
-                "Coffer lacks this feature",
-                "GetBucketDefaultStorageClass",
-                "GetPart",
-                "PutBucketAbac",
-                "PutBucketAnalyticsConfiguration",
-                "PutBucketDefaultStorageClass",
-                "PutBucketIntelligentTieringConfiguration",
-                "PutBucketMetricsConfiguration");
-        refuse(all, "objects are encrypted as they were written", "UpdateObjectEncryption");
-        refuse(
-                all,
-                "Coffer stores no object annotations",
-                "DeleteObjectAnnotation",
-                "GetObjectAnnotation",
-                "ListObjectAnnotations",
-                "PutObjectAnnotation");
-        refuse(
-                all,
-                "metadata tables belong to Amazon's table buckets",
-                "CreateBucketMetadataConfiguration",
-                "CreateBucketMetadataTableConfiguration",
-                "DeleteBucketMetadataConfiguration",
-                "DeleteBucketMetadataTableConfiguration",
-                "UpdateBucketMetadataAnnotationTableConfiguration",
-                "UpdateBucketMetadataInventoryTableConfiguration",
-                "UpdateBucketMetadataJournalTableConfiguration");
-        refuse(all, "directory buckets are Amazon's S3 Express One Zone", "CreateSession", "ListDirectoryBuckets");
-        refuse(all, "Amazon has closed it to new users", "SelectObjectContent");
-        refuse(all, "Amazon has retired it", "GetObjectTorrent");
-        refuse(all, "Object Lambda is a service of its own", "WriteGetObjectResponse");
-        return List.copyOf(all);
-    }
-
-    private static void refuse(List<Unoffered> all, String reason, String... names) {
-        for (String name : names) {
-            all.add(new Unoffered(name, reason));
-        }
     }
 }

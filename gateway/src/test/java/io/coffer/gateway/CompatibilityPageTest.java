@@ -54,7 +54,7 @@ class CompatibilityPageTest {
     private static List<String> offeredAndNot() {
         List<String> names =
                 CATALOG.offered().stream().map(OperationCatalog.Offered::name).collect(Collectors.toList());
-        OperationCatalog.unoffered().forEach(operation -> names.add(operation.name()));
+        UnofferedOperation.all().forEach(operation -> names.add(operation.name()));
         return names;
     }
 
@@ -70,7 +70,7 @@ class CompatibilityPageTest {
                                     offered.limits().isEmpty() ? "yes" : "partly",
                                     offered.limits()));
         }
-        for (OperationCatalog.Unoffered unoffered : OperationCatalog.unoffered()) {
+        for (UnofferedOperation unoffered : UnofferedOperation.all()) {
             rows.put(unoffered.name(), "| %s | | no | %s |%n".formatted(unoffered.name(), unoffered.reason()));
         }
         long complete = CATALOG.offered().stream()
@@ -90,7 +90,7 @@ class CompatibilityPageTest {
                 headers, and need the same permissions. Checksums, the source of a copy and encryption must be headers, as at Amazon, and so must the
                 `Content-MD5` or checksum of an upload under Object Lock.
 
-                `CompatibilityPageTest` generates this page from `OperationCatalog` and `SdkDecisions`.
+                `CompatibilityPageTest` generates this page from `OperationCatalog`, `UnofferedOperation` and `SdkDecisions`.
 
                 | Operation | Request | Offered | Limits or reason |
                 | --- | --- | --- | --- |

@@ -186,7 +186,7 @@ public final class MemoryGateways implements AutoCloseable {
 
     public Client newAccount(String name) {
         try {
-            Account account = gateway.accounts().createAccount(name, "");
+            Account account = gateway.accounts().createAccount(name, "", "");
             AccountKeys.NewKey key = gateway.accounts().createKey(account.id(), "");
             return new Client(
                     account, new RequestSigner(key.accessKey(), Secret.of(key.secretKey()), "us-east-1", "s3"));

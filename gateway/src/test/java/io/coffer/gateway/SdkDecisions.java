@@ -5,7 +5,7 @@ import java.util.Map;
 
 /**
  * The decisions about every header, query parameter and element that the AWS SDK can send with an offered operation. {@code SdkModelTest}
- * compares them with the SDK and with a gateway. {@link OperationCatalog} has the decisions about operations.
+ * compares them with the SDK and with a gateway. {@link OperationCatalog} and {@link UnofferedOperation} have the decisions about operations.
  */
 public final class SdkDecisions {
     /**

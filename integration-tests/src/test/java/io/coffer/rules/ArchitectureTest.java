@@ -220,6 +220,19 @@ final class ArchitectureTest {
                 .callConstructor(ClusterCommand.SetDocument.class, String.class, long.class, ByteBuffer.class));
     }
 
+    /** A short constructor for tests belongs in a fixture, such as {@code TestValues}. Libraries call the empty and the longest one by reflection. */
+    @Test
+    void everyShortConstructorHasACaller() {
+        assertThat(COFFER.stream()
+                        .flatMap(type -> type.getConstructors().stream())
+                        .filter(one -> !one.getParameters().isEmpty()
+                                && one.getAccessesToSelf().isEmpty())
+                        .filter(one -> one.getOwner().getConstructors().stream()
+                                .anyMatch(other -> other.getParameters().size()
+                                        > one.getParameters().size())))
+                .isEmpty();
+    }
+
     /** Jackson's defaults keep the last of two members with one name, which can drop a statement of a policy. */
     @Test
     void jsonFromClientsIsReadByTheStrictReader() {

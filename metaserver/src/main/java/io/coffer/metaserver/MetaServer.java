@@ -162,16 +162,10 @@ public final class MetaServer implements Closeable, Measured {
     /**
      * Opens the groups in a directory, or creates them there.
      *
-     * @param own this host's clock, which the others may put right
+     * @param clock may be shared with other parts of this process
      * @throws IOException if another process has the directory, it belongs to another cluster or node, or it is damaged; the
-     *     message is for an operator
+     * message is for an operator
      */
-    public static MetaServer open(MetaServerConfig config, FileSystem directory, WallClock own, Ticker ticker)
-            throws IOException {
-        return open(config, directory, new ClusterClock(own), ticker);
-    }
-
-    /** The same, with a clock that others of this process use, too. */
     public static MetaServer open(MetaServerConfig config, FileSystem directory, ClusterClock clock, Ticker ticker)
             throws IOException {
         Deque<Closeable> opened = new ArrayDeque<>();

@@ -37,18 +37,6 @@ public record MetaServerConfig(
         groups = List.copyOf(groups);
     }
 
-    /** Without TLS among peers. */
-    public MetaServerConfig(
-            MetaServerIdentity identity,
-            Optional<String> address,
-            List<GroupSpec> groups,
-            RaftSettings raft,
-            BatchLimits batches,
-            long cacheBytes,
-            long writeBufferBytes) {
-        this(identity, address, Optional.empty(), groups, raft, batches, cacheBytes, writeBufferBytes);
-    }
-
     /** The same with other settings of its groups. */
     public MetaServerConfig withRaft(RaftSettings settings) {
         return new MetaServerConfig(identity, address, tls, groups, settings, batches, cacheBytes, writeBufferBytes);

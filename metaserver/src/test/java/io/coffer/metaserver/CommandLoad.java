@@ -11,8 +11,8 @@ import io.coffer.common.id.RequestId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.common.metadata.bucket.PartitionCommand.OpenPartition;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -23,6 +23,7 @@ import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.command.BatchLimits;
@@ -112,7 +113,7 @@ final class CommandLoad {
     }
 
     private static MetaServer open(MetaServerConfig config, Path directory) throws IOException {
-        return MetaServer.open(config, RealFileSystem.at(directory), WallClock.SYSTEM, Ticker.SYSTEM);
+        return MetaServer.open(config, RealFileSystem.at(directory), new ClusterClock(WallClock.SYSTEM), Ticker.SYSTEM);
     }
 
     private MetaServerConfig alone(Path directory) throws Exception {
@@ -135,6 +136,7 @@ final class CommandLoad {
         return new MetaServerConfig(
                 identity,
                 address,
+                Optional.empty(),
                 groups,
                 new RaftSettings(
                         r.electionTimeoutMin(),
@@ -182,7 +184,7 @@ final class CommandLoad {
         client.submit(
                         GROUP,
                         RequestId.create(System.currentTimeMillis(), new Random()),
-                        new OpenPartition(new BucketId(1), new Partition(new PartitionId(1), "", "", GROUP, 1)))
+                        TestValues.openPartition(new BucketId(1), new Partition(new PartitionId(1), "", "", GROUP, 1)))
                 .get();
         byte[] bytes = new byte[(int) option("bytes", 4096)];
         new Random(1).nextBytes(bytes);

@@ -7,6 +7,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -15,7 +16,6 @@ import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.GetUsage;
 import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.DocumentReply;
@@ -84,14 +84,13 @@ final class GroupSplitTest {
         Bucket bucket = MetaCluster.tell(
                         client,
                         GroupId.SYSTEM,
-                        new BucketCommand.CreateBucket(
+                        TestValues.createBucket(
                                 "photos", "photos", TestGroup.OWNER, "us-east-1", "", BucketSettings.UNSET))
                 .bucket();
         MetaCluster.tell(
                 client,
                 Servers.GROUP,
-                new PartitionCommand.OpenPartition(
-                        bucket.id(), bucket.partitions().getFirst()));
+                TestValues.openPartition(bucket.id(), bucket.partitions().getFirst()));
         MetaCluster.tell(client, GroupId.SYSTEM, new BucketCommand.ActivateBucket(bucket.id()));
     }
 

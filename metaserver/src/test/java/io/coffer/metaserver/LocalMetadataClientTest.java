@@ -13,6 +13,7 @@ import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.time.ClusterClock;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Which queries are answered on the caller's thread, which may be a virtual one, and which are handed over. */
 class LocalMetadataClientTest {
-    private static final ObjectQuery.ListObjects LISTING = new ObjectQuery.ListObjects(Servers.REF, "", "", "", 10);
+    private static final ObjectQuery.ListObjects LISTING = TestValues.listObjects(Servers.REF, "", "", "", 10);
 
     @TempDir
     Path directory;

@@ -19,6 +19,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.remote.Connector;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
+import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.background.ClusterBackground;
@@ -192,12 +193,14 @@ final class MetaCluster implements AutoCloseable {
         MetaServerConfig config = new MetaServerConfig(
                 new MetaServerIdentity(Servers.IDENTITY.cluster(), node),
                 Optional.of(raft),
+                Optional.empty(),
                 number == 0 ? List.of(new GroupSpec(GroupId.SYSTEM, List.of(new Peer(node, raft)))) : List.of(),
                 Boolean.getBoolean(USUAL_CHECKPOINTS) ? RaftSettings.DEFAULTS : FREQUENT_CHECKPOINTS,
                 base.batches(),
                 base.cacheBytes(),
                 base.writeBufferBytes());
-        MetaServer server = MetaServer.open(config, RealFileSystem.at(directory), WallClock.SYSTEM, Ticker.SYSTEM);
+        MetaServer server = MetaServer.open(
+                config, RealFileSystem.at(directory), new ClusterClock(WallClock.SYSTEM), Ticker.SYSTEM);
         Node self = new Node(
                 node, Node.Role.METASERVER, "meta-" + number, "site/rack/" + number, rpc, raft, Node.State.UP, false);
         server.joinCluster(

@@ -34,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -166,6 +167,7 @@ final class MetaServerTest {
         MetaServerConfig config = new MetaServerConfig(
                 base.identity(),
                 base.address(),
+                Optional.empty(),
                 base.groups(),
                 new RaftSettings(
                         d.electionTimeoutMin(), d.electionTimeoutMax(), true, 64 << 10, 16 << 10, 1 << 20, 300, 0),
@@ -213,6 +215,7 @@ final class MetaServerTest {
         MetaServerConfig config = new MetaServerConfig(
                 base.identity(),
                 base.address(),
+                Optional.empty(),
                 base.groups(),
                 new RaftSettings(
                         d.electionTimeoutMin(),
@@ -253,6 +256,7 @@ final class MetaServerTest {
         MetaServerConfig config = new MetaServerConfig(
                 base.identity(),
                 base.address(),
+                Optional.empty(),
                 base.groups(),
                 base.raft(),
                 new BatchLimits(
@@ -305,6 +309,7 @@ final class MetaServerTest {
                             new MetaServerConfig(
                                     other,
                                     config.address(),
+                                    Optional.empty(),
                                     config.groups(),
                                     config.raft(),
                                     config.batches(),

@@ -22,6 +22,7 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -79,7 +80,7 @@ final class MetadataRestoreTest {
         Bucket bucket = get(client.submit(
                         GroupId.SYSTEM,
                         request(),
-                        new BucketCommand.CreateBucket(name, name, OWNER, "us-east-1", "", Versioning.UNVERSIONED)))
+                        TestValues.createBucket(name, name, OWNER, "us-east-1", "", Versioning.UNVERSIONED)))
                 .bucket();
         Partition partition = bucket.partitions().getFirst();
         get(client.submit(

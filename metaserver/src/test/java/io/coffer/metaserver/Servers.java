@@ -11,6 +11,7 @@ import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand.OpenPartition;
 import io.coffer.common.metadata.bucket.PartitionRef;
@@ -24,6 +25,7 @@ import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import java.io.IOException;
@@ -35,6 +37,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -63,6 +66,7 @@ final class Servers {
         return new MetaServerConfig(
                 config.identity(),
                 config.address(),
+                Optional.empty(),
                 config.groups(),
                 config.raft(),
                 config.batches(),
@@ -75,7 +79,8 @@ final class Servers {
     }
 
     static MetaServer open(Path directory, MetaServerConfig config) throws Exception {
-        MetaServer server = MetaServer.open(config, RealFileSystem.at(directory), WallClock.SYSTEM, Ticker.SYSTEM);
+        MetaServer server = MetaServer.open(
+                config, RealFileSystem.at(directory), new ClusterClock(WallClock.SYSTEM), Ticker.SYSTEM);
         server.awaitLeaders(PATIENCE);
         return server;
     }
@@ -97,7 +102,7 @@ final class Servers {
     }
 
     static OpenPartition openPartitionCommand(GroupId group) {
-        return new OpenPartition(BUCKET, new Partition(PARTITION, "", "", group, 1));
+        return TestValues.openPartition(BUCKET, new Partition(PARTITION, "", "", group, 1));
     }
 
     static PutObject put(String key, String etag, WriteCondition condition) {

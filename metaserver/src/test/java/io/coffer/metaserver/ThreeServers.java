@@ -12,6 +12,7 @@ import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.consensus.GroupSpec;
@@ -74,6 +75,7 @@ final class ThreeServers implements AutoCloseable {
                                 new MetaServerIdentity(
                                         Servers.IDENTITY.cluster(), peers.get(i).node()),
                                 Optional.of(peers.get(i).address()),
+                                Optional.empty(),
                                 List.of(new GroupSpec(GROUP, peers)),
                                 new RaftSettings(
                                         Duration.ofMillis(300),
@@ -91,7 +93,7 @@ final class ThreeServers implements AutoCloseable {
                                 base.cacheBytes(),
                                 base.writeBufferBytes()),
                         RealFileSystem.at(directory.resolve("node-" + i)),
-                        WallClock.SYSTEM,
+                        new ClusterClock(WallClock.SYSTEM),
                         Ticker.SYSTEM));
     }
 

@@ -25,6 +25,7 @@ public final class BackupKey {
         this.secrets = secrets;
     }
 
+    /** Takes the text unconverted, as earlier releases did. Tests make the repositories of those releases with it. */
     public static BackupKey ofPassphrase(String passphrase) throws BackupException {
         if (passphrase.isEmpty()) {
             throw new BackupException("the passphrase is empty");

@@ -130,10 +130,6 @@ public final class BoundedCache<K, V> {
         entries.put(key, entry);
     }
 
-    public void remove(K key) {
-        removeIf(key, _ -> true);
-    }
-
     public synchronized void removeIf(K key, Predicate<V> outdated) {
         Entry entry = entries.get(key);
         if (entry != null && outdated.test(entry.value)) {

@@ -97,10 +97,4 @@ public final class BlockChecksums {
         }
         return result;
     }
-
-    public void reset() {
-        crc.reset();
-        blocks = 0;
-        inBlock = 0;
-    }
 }

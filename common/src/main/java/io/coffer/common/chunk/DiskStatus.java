@@ -63,19 +63,6 @@ public record DiskStatus(
                 0);
     }
 
-    /** A disk that remembers no revision. */
-    public DiskStatus(
-            DiskId disk,
-            String path,
-            Disk.State state,
-            long totalBytes,
-            long freeBytes,
-            long liveBytes,
-            long sequence,
-            String reason) {
-        this(disk, path, state, totalBytes, freeBytes, liveBytes, sequence, reason, 0);
-    }
-
     public DiskStatus withRepair(RepairReport report) {
         return new DiskStatus(
                 disk,

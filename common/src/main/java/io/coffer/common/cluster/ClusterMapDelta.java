@@ -36,10 +36,6 @@ public record ClusterMapDelta(
             removed = Set.copyOf(removed);
         }
 
-        public static <K, V> Changes<K, V> none() {
-            return new Changes<>(Map.of(), Set.of());
-        }
-
         public boolean isEmpty() {
             return changed.isEmpty() && removed.isEmpty();
         }

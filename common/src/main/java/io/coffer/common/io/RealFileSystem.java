@@ -66,12 +66,11 @@ public final class RealFileSystem implements FileSystem {
         return new RealFileSystem(directory.toAbsolutePath().normalize(), Libc.instance(), total -> 0, () -> 1);
     }
 
-    /** The same tree to one who must leave so much free space to others on this disk: {@link #space} doesn't count it. */
-    public RealFileSystem keeping(long bytes) {
-        return keeping(total -> bytes);
-    }
-
-    /** The same where it depends on the size of the disk, which may not be mounted yet. */
+    /**
+     * Returns the same tree for a user who must leave free space to others on this disk. {@link #space} does not count that space.
+     *
+     * @param bytes computes the space from the size of the disk, which may not be mounted yet
+     */
     public RealFileSystem keeping(LongUnaryOperator bytes) {
         return new RealFileSystem(root, libc, bytes, sharers);
     }

@@ -33,11 +33,6 @@ public final class StoragePaths {
         return slash < 0 ? "" : path.substring(0, slash);
     }
 
-    /** The last component. */
-    public static String name(String path) {
-        return path.substring(path.lastIndexOf('/') + 1);
-    }
-
     /** {@code path} below {@code directory}, either of which may be the root. */
     public static String join(String directory, String path) {
         if (directory.isEmpty()) {

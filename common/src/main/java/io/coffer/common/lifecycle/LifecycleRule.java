@@ -28,31 +28,6 @@ public record LifecycleRule(
     public LifecycleRule {
         transitions = List.copyOf(transitions);
     }
-
-    /** A rule without transitions. */
-    public LifecycleRule(
-            String id,
-            boolean enabled,
-            boolean prefixOfRule,
-            LifecycleFilter filter,
-            @Nullable Expiration expiration,
-            @Nullable Noncurrent noncurrent,
-            int abortDays,
-            boolean allVersions) {
-        this(id, enabled, prefixOfRule, filter, expiration, noncurrent, abortDays, allVersions, List.of());
-    }
-    /** A rule whose expiration concerns only the newest version, as at Amazon. */
-    public LifecycleRule(
-            String id,
-            boolean enabled,
-            boolean prefixOfRule,
-            LifecycleFilter filter,
-            @Nullable Expiration expiration,
-            @Nullable Noncurrent noncurrent,
-            int abortDays) {
-        this(id, enabled, prefixOfRule, filter, expiration, noncurrent, abortDays, false);
-    }
-
     /** Whether it has one of MinIO's additions, which releases before version 6 of the cluster do not know. */
     public boolean extendsAmazons() {
         return allVersions || (noncurrent != null && noncurrent.days() == 0);

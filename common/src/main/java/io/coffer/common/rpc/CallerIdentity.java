@@ -65,22 +65,6 @@ public final class CallerIdentity implements ServerInterceptor {
         return caller;
     }
 
-    /** Keeps other roles from a whole service; goes behind {@link CallerIdentity}. */
-    public static ServerInterceptor demanding(Set<Node.Role> roles) {
-        return new ServerInterceptor() {
-            @Override
-            public <Q, R> ServerCall.Listener<Q> interceptCall(
-                    ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-                try {
-                    demand(roles);
-                } catch (StatusRuntimeException e) {
-                    return refuse(call, e.getStatus());
-                }
-                return next.startCall(call, headers);
-            }
-        };
-    }
-
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {

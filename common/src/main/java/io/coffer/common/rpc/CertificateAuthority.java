@@ -159,18 +159,12 @@ public final class CertificateAuthority {
     }
 
     /**
-     * A certificate for a node.
+     * Issues a certificate for a node.
      *
-     * @param request the node's PKCS#10 request; only its key is used
+     * @param owner a key that the node is known to have, such as that of its signed {@link CertificateRequest}
      * @param hosts names and addresses at which others reach the node
-     * @throws CertificateException if the request is not one, wasn't signed with its own key, or a host is none
+     * @throws CertificateException if a host is neither a name nor an address
      */
-    public X509Certificate issue(byte[] request, PeerIdentity node, List<String> hosts, Instant now, Duration life)
-            throws CertificateException {
-        return issue(CertificateRequest.publicKey(request), node, hosts, now, life);
-    }
-
-    /** The same for a key whose owner is known to have it. */
     public X509Certificate issue(PublicKey owner, PeerIdentity node, List<String> hosts, Instant now, Duration life)
             throws CertificateException {
         return sign(owner, node, hosts, now.minus(BACKDATED), now.plus(life));

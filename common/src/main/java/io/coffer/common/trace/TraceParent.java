@@ -63,11 +63,6 @@ public record TraceParent(long traceHigh, long traceLow, long span, boolean samp
         return (traceHigh != 0 || traceLow != 0) && span != 0;
     }
 
-    /** As the header has it. */
-    public String header() {
-        return "00-" + traceId() + '-' + spanId() + (sampled ? "-01" : "-00");
-    }
-
     /** 32 hexadecimal digits. */
     public String traceId() {
         return HEX.toHexDigits(traceHigh) + HEX.toHexDigits(traceLow);

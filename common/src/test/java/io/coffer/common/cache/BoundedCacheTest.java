@@ -71,7 +71,7 @@ final class BoundedCacheTest {
         cache.merge(2, new Value("one", 500), (present, _) -> present);
         cache.removeIf(2, value -> value.weight() == 500);
         assertThat(cache.weight()).isEqualTo(50);
-        cache.remove(1);
+        cache.removeIf(1, _ -> true);
         assertThat(cache.get(1)).isNull();
         assertThat(cache.weight()).isEqualTo(20);
         cache.clear();

@@ -65,9 +65,6 @@ class BlockChecksumsTest {
         assertThat(checksums.result()).containsExactly(crc(data, 0, 60));
         checksums.update(ByteBuffer.wrap(data, 60, 40));
         assertThat(checksums.result()).containsExactly(crc(data, 0, 100));
-        checksums.reset();
-        assertThat(checksums.result()).isEmpty();
-        assertThat(checksums.bytes()).isZero();
     }
 
     @Test

@@ -40,12 +40,12 @@ final class VolumeTableSeededTest {
             map = new ClusterMapDelta(
                             step,
                             step + 1,
-                            Changes.none(),
-                            Changes.none(),
+                            new Changes<>(Map.of(), Set.of()),
+                            new Changes<>(Map.of(), Set.of()),
                             changes,
-                            Changes.none(),
-                            Changes.none(),
-                            Changes.none())
+                            new Changes<>(Map.of(), Set.of()),
+                            new Changes<>(Map.of(), Set.of()),
+                            new Changes<>(Map.of(), Set.of()))
                     .applyTo(before)
                     .with(new Node(place.node(), "s/r/h", "")
                             .withState(rarely() ? Node.State.DOWN : Node.State.UP)

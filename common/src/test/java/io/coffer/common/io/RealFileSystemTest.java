@@ -195,7 +195,7 @@ class RealFileSystemTest extends FileSystemContract {
     @Test
     void whatIsKeptForOthersIsNotUsable() throws Exception {
         FileSystem.Space all = RealFileSystem.at(directory).space();
-        FileSystem kept = RealFileSystem.at(directory).keeping(1L << 50);
+        FileSystem kept = RealFileSystem.at(directory).keeping(_ -> 1L << 50);
         assertThat(kept.space()).isEqualTo(new FileSystem.Space(all.totalBytes(), 0));
         kept.createDirectories("sub");
         assertThat(kept.subdirectory("sub").space().usableBytes()).isZero();

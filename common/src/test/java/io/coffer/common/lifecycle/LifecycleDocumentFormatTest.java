@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.lifecycle.LifecycleRule.Expiration;
 import io.coffer.common.lifecycle.LifecycleRule.Noncurrent;
+import io.coffer.common.metadata.TestValues;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -32,9 +33,9 @@ final class LifecycleDocumentFormatTest {
     private static LifecycleRules rules() {
         return new LifecycleRules(
                 List.of(
-                        new LifecycleRule(
+                        TestValues.lifecycleRule(
                                 "id", true, true, LifecycleFilter.ofPrefix("p"), new Expiration.AfterDays(7), null, 0),
-                        new LifecycleRule(
+                        TestValues.lifecycleRule(
                                 "b",
                                 false,
                                 false,
@@ -42,7 +43,7 @@ final class LifecycleDocumentFormatTest {
                                 new Expiration.OnDate(1_790_812_800_000L),
                                 new Noncurrent(30, 5),
                                 0),
-                        new LifecycleRule(
+                        TestValues.lifecycleRule(
                                 "c",
                                 true,
                                 false,
@@ -50,7 +51,7 @@ final class LifecycleDocumentFormatTest {
                                 new Expiration.LoneMarker(true),
                                 new Noncurrent(1, 0),
                                 3),
-                        new LifecycleRule("d", true, false, LifecycleFilter.ALL, null, null, 1)),
+                        TestValues.lifecycleRule("d", true, false, LifecycleFilter.ALL, null, null, 1)),
                 true);
     }
 

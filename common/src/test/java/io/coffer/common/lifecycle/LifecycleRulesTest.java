@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.lifecycle.LifecycleRule.Expiration;
 import io.coffer.common.lifecycle.LifecycleRules.Due;
+import io.coffer.common.metadata.TestValues;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ final class LifecycleRulesTest {
     }
 
     private static LifecycleRule filtered(String id, LifecycleFilter filter, @Nullable Expiration expiration) {
-        return new LifecycleRule(id, true, false, filter, expiration, null, 0);
+        return TestValues.lifecycleRule(id, true, false, filter, expiration, null, 0);
     }
 
     private static @Nullable Due expiration(String key, LifecycleRule... rules) {
@@ -57,7 +58,7 @@ final class LifecycleRulesTest {
     @Test
     void whatNoEnabledRuleCoversStays() {
         LifecycleRule disabled =
-                new LifecycleRule("d", false, false, LifecycleFilter.ALL, new Expiration.AfterDays(1), null, 1);
+                TestValues.lifecycleRule("d", false, false, LifecycleFilter.ALL, new Expiration.AfterDays(1), null, 1);
         assertThat(expiration("k", disabled)).isNull();
         assertThat(new LifecycleRules(List.of(disabled), false).abort("k", MADE, LifecycleDay.REAL))
                 .isNull();
@@ -84,8 +85,9 @@ final class LifecycleRulesTest {
 
     @Test
     void uploadsAreAbortedByTheFirstRule() {
-        LifecycleRule slow = new LifecycleRule("slow", true, false, LifecycleFilter.ALL, null, null, 5);
-        LifecycleRule quick = new LifecycleRule("quick", true, false, LifecycleFilter.ofPrefix("k"), null, null, 1);
+        LifecycleRule slow = TestValues.lifecycleRule("slow", true, false, LifecycleFilter.ALL, null, null, 5);
+        LifecycleRule quick =
+                TestValues.lifecycleRule("quick", true, false, LifecycleFilter.ofPrefix("k"), null, null, 1);
         LifecycleRules rules = new LifecycleRules(List.of(slow, quick), false);
         assertThat(rules.abort("k", MADE, LifecycleDay.REAL))
                 .isEqualTo(new Due(millis("2014-01-17T00:00:00Z"), "quick"));

@@ -15,6 +15,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.cluster.Heartbeat;
 import io.coffer.common.metadata.wire.RpcCodec;
 import io.coffer.common.repair.RepairOutlook.State;
@@ -201,7 +202,7 @@ class RepairOutlookTest {
                             ? disk.withReport(Disk.State.READ_ONLY, 9000, readOnlyWith)
                             : disk);
             if (state == Node.State.UP) {
-                statuses.add(new DiskStatus(at.disk(), "/d", Disk.State.HEALTHY, 9000, 6000, 3000, 1, "")
+                statuses.add(TestValues.diskStatus(at.disk(), "/d", Disk.State.HEALTHY, 9000, 6000, 3000, 1, "")
                         .withRepair(reports.getOrDefault(number, RepairReport.IDLE)));
             }
         });

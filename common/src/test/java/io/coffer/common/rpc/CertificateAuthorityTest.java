@@ -40,7 +40,7 @@ final class CertificateAuthorityTest {
     @Test
     void namesTheNodeItsRoleAndItsHosts() throws Exception {
         X509Certificate issued = authority.issue(
-                CertificateRequest.make(keys, node.node()),
+                CertificateRequest.publicKey(CertificateRequest.make(keys, node.node())),
                 node,
                 List.of("data-1.rack", "10.0.0.7", "fd00::7"),
                 NOW,
@@ -123,7 +123,7 @@ final class CertificateAuthorityTest {
                         .build(CertificateAuthority.newKeys(random).getPrivate()))
                 .getEncoded();
 
-        assertThatThrownBy(() -> authority.issue(forged, node, List.of(), NOW, LIFE))
+        assertThatThrownBy(() -> authority.issue(CertificateRequest.publicKey(forged), node, List.of(), NOW, LIFE))
                 .isInstanceOf(CertificateException.class)
                 .hasMessageContaining("didn't sign");
     }

@@ -8,9 +8,13 @@ import io.coffer.common.time.WallClock;
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerBuilder;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
 import io.grpc.ServerCredentials;
+import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -61,7 +65,7 @@ final class ClusterTlsTest {
                 .addService(
                         roles.isEmpty()
                                 ? service.bindService()
-                                : ServerInterceptors.intercept(service, CallerIdentity.demanding(roles)));
+                                : ServerInterceptors.intercept(service, demanding(roles)));
         Server started = builder.build().start();
         closing.add(started::shutdownNow);
         return started.getPort();
@@ -248,5 +252,22 @@ final class ClusterTlsTest {
 
         assertThat(call(credentials, port)).isNotNull();
         assertThat(caller.get()).isEqualTo(gateway.self());
+    }
+
+    /** Keeps other roles from a whole service; goes behind {@link CallerIdentity}. */
+    private static ServerInterceptor demanding(Set<Node.Role> roles) {
+        return new ServerInterceptor() {
+            @Override
+            public <Q, R> ServerCall.Listener<Q> interceptCall(
+                    ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+                try {
+                    CallerIdentity.demand(roles);
+                } catch (StatusRuntimeException e) {
+                    call.close(e.getStatus(), new Metadata());
+                    return new ServerCall.Listener<>() {};
+                }
+                return next.startCall(call, headers);
+            }
+        };
     }
 }

@@ -51,11 +51,6 @@ public final class LocalChunkStore implements OwnChunks {
     private volatile boolean refusesChanges;
     private final LongAdder clientBytes = new LongAdder();
 
-    /** A store that has nothing repaired. */
-    public LocalChunkStore(Collection<ChunkDisk> disks) {
-        this(disks, (chunk, what) -> {});
-    }
-
     /** @param corruptions receives the chunks that other processes report as missing here */
     public LocalChunkStore(Collection<ChunkDisk> disks, CorruptionListener corruptions) {
         this.corruptions = corruptions;

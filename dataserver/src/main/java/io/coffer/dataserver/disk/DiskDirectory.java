@@ -68,11 +68,7 @@ public final class DiskDirectory implements AutoCloseable {
      * @param map decides the node of each disk that it knows
      */
     public record Owner(
-            ClusterId cluster, NodeId node, @Nullable DiskId expected, ClusterMap map) {
-        public Owner(ClusterId cluster, NodeId node, @Nullable DiskId expected) {
-            this(cluster, node, expected, ClusterMap.EMPTY);
-        }
-    }
+            ClusterId cluster, NodeId node, @Nullable DiskId expected, ClusterMap map) {}
 
     /**
      * Opens the directory, and makes it a disk if it is empty.

@@ -75,14 +75,6 @@ public final class RepairEngine implements Measured {
     public record Pace(long bytesPerSecond, Duration crossCheckPeriod, int movePercent, int workers, int pieceBytes) {
         public static final int DEFAULT_MOVE_PERCENT = 5;
 
-        public Pace(long bytesPerSecond, Duration crossCheckPeriod) {
-            this(bytesPerSecond, crossCheckPeriod, DEFAULT_MOVE_PERCENT);
-        }
-
-        public Pace(long bytesPerSecond, Duration crossCheckPeriod, int movePercent) {
-            this(bytesPerSecond, crossCheckPeriod, movePercent, RepairCapacity.workers(1), PIECE_BYTES);
-        }
-
         /**
          * The limits for a node with this many disks, as far as the memory of the process allows.
          *

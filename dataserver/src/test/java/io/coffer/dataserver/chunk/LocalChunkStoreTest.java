@@ -17,7 +17,7 @@ final class LocalChunkStoreTest {
     @AutoClose
     private final OpenStore second = OpenStore.numbered(2, new CrashableFileSystem());
 
-    private final LocalChunkStore store = new LocalChunkStore(List.of(first.disk, second.disk));
+    private final LocalChunkStore store = new LocalChunkStore(List.of(first.disk, second.disk), (_, _) -> {});
 
     LocalChunkStoreTest() throws Exception {}
 

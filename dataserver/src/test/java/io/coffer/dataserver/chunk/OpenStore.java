@@ -6,6 +6,7 @@ import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkWriter;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.ClusterId;
@@ -63,7 +64,11 @@ public final class OpenStore implements AutoCloseable {
         ChunkDisk opened = null;
         try {
             DiskDirectory directory = DiskDirectory.open(
-                    files, path, new DiskDirectory.Owner(CLUSTER, NODE, null), 1_700_000_000_000L, random);
+                    files,
+                    path,
+                    new DiskDirectory.Owner(CLUSTER, NODE, null, ClusterMap.EMPTY),
+                    1_700_000_000_000L,
+                    random);
             opened = ChunkDisk.open(
                     directory,
                     new ChunkDisk.Shared(options, indexMemory, memory, random, new Listener(), Threads.PLATFORM));
@@ -73,7 +78,7 @@ public final class OpenStore implements AutoCloseable {
             }
         }
         disk = opened;
-        store = new LocalChunkStore(List.of(disk));
+        store = new LocalChunkStore(List.of(disk), (_, _) -> {});
         called = store;
     }
 

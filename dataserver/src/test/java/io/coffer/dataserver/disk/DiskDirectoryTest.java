@@ -3,6 +3,7 @@ package io.coffer.dataserver.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class DiskDirectoryTest {
     private static final ClusterId CLUSTER = new ClusterId(new UUID(1, 2));
     private static final NodeId NODE = new NodeId(new UUID(3, 4));
-    private static final DiskDirectory.Owner OWNER = new DiskDirectory.Owner(CLUSTER, NODE, null);
+    private static final DiskDirectory.Owner OWNER = new DiskDirectory.Owner(CLUSTER, NODE, null, ClusterMap.EMPTY);
 
     private final CrashableFileSystem files = new CrashableFileSystem();
 
@@ -51,7 +52,8 @@ final class DiskDirectoryTest {
         try (DiskDirectory directory = open(files, OWNER)) {
             assertThat(directory.identity()).isEqualTo(identity);
         }
-        try (DiskDirectory directory = open(files, new DiskDirectory.Owner(CLUSTER, NODE, identity.disk()))) {
+        try (DiskDirectory directory =
+                open(files, new DiskDirectory.Owner(CLUSTER, NODE, identity.disk(), ClusterMap.EMPTY))) {
             assertThat(directory.readOnly()).isFalse();
         }
     }
@@ -84,10 +86,10 @@ final class DiskDirectoryTest {
         open(files, OWNER).close();
         ClusterId otherCluster = new ClusterId(new UUID(9, 9));
         NodeId otherNode = new NodeId(new UUID(9, 9));
-        assertThatThrownBy(() -> open(files, new DiskDirectory.Owner(otherCluster, NODE, null)))
+        assertThatThrownBy(() -> open(files, new DiskDirectory.Owner(otherCluster, NODE, null, ClusterMap.EMPTY)))
                 .isInstanceOf(DiskRefusedException.class)
                 .hasMessageContaining("belongs to cluster " + CLUSTER);
-        assertThatThrownBy(() -> open(files, new DiskDirectory.Owner(CLUSTER, otherNode, null)))
+        assertThatThrownBy(() -> open(files, new DiskDirectory.Owner(CLUSTER, otherNode, null, ClusterMap.EMPTY)))
                 .isInstanceOf(DiskRefusedException.class)
                 .hasMessageContaining("belongs to node " + NODE);
     }
@@ -95,13 +97,14 @@ final class DiskDirectoryTest {
     @Test
     void anotherDiskOfTheNodeIsWelcomeInThePlaceOfTheExpectedOne() throws Exception {
         open(files, OWNER).close();
-        open(files, new DiskDirectory.Owner(CLUSTER, NODE, new DiskId(new UUID(7, 7))))
+        open(files, new DiskDirectory.Owner(CLUSTER, NODE, new DiskId(new UUID(7, 7)), ClusterMap.EMPTY))
                 .close();
     }
 
     @Test
     void aDiskThatShouldBeThereIsNotMadeAnew() throws Exception {
-        DiskDirectory.Owner owner = new DiskDirectory.Owner(CLUSTER, NODE, new DiskId(new UUID(7, 7)));
+        DiskDirectory.Owner owner =
+                new DiskDirectory.Owner(CLUSTER, NODE, new DiskId(new UUID(7, 7)), ClusterMap.EMPTY);
         assertThatThrownBy(() -> open(files, owner))
                 .isInstanceOf(DiskMissingException.class)
                 .hasMessageContaining("mount it there");

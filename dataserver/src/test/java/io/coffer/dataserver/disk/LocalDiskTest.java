@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class LocalDiskTest {
     private static final DiskDirectory.Owner OWNER =
-            new DiskDirectory.Owner(new ClusterId(new UUID(1, 2)), new NodeId(new UUID(3, 4)), null);
+            new DiskDirectory.Owner(new ClusterId(new UUID(1, 2)), new NodeId(new UUID(3, 4)), null, ClusterMap.EMPTY);
     private static final DiskOptions OPTIONS = new DiskOptions(1L << 20, 64L << 10, 0, 64L << 10, 64L << 10);
 
     /** A reader that knows a segment from before it was freed looks at it for a moment. */

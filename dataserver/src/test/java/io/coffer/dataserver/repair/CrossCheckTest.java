@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkDescriptor;
-import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
@@ -16,6 +15,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.suite.Suite;
 import io.coffer.common.time.ManualTime;
 import io.coffer.dataserver.chunk.OwnChunks;
@@ -155,7 +155,7 @@ final class CrossCheckTest {
                         time,
                         time,
                         new Random(1)),
-                new RepairEngine.Pace(1 << 20, PERIOD),
+                RepairEngine.Pace.forDisks(1, 1 << 20, PERIOD, RepairEngine.Pace.DEFAULT_MOVE_PERCENT),
                 new RepairQueue(time));
     }
 
@@ -172,7 +172,7 @@ final class CrossCheckTest {
             }
             case "reportMissing" -> reported.add((ChunkAddress) arguments[0]);
             case "disks" ->
-                List.of(new DiskStatus(disk(1, 0), "", Disk.State.HEALTHY, 1, 1, 1, 1, "")
+                List.of(TestValues.diskStatus(disk(1, 0), "", Disk.State.HEALTHY, 1, 1, 1, 1, "")
                         .withRepair(new RepairReport(0, waitingChunks, List.of())));
             default -> throw new AssertionError(method);
         };

@@ -113,7 +113,7 @@ final class MovePaceTest {
                         time,
                         time,
                         new Random(1)),
-                new RepairEngine.Pace(BANDWIDTH, Duration.ofDays(7), movePercent),
+                RepairEngine.Pace.forDisks(1, BANDWIDTH, Duration.ofDays(7), movePercent),
                 new RepairQueue(time));
     }
 

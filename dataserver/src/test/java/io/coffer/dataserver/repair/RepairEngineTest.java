@@ -20,6 +20,7 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.fault.Attempt;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.cluster.ClusterCommand.RaiseClusterVersion;
 import io.coffer.common.metadata.cluster.ClusterQuery.GetMemberMarks;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterDisk;
@@ -305,7 +306,7 @@ final class RepairEngineTest extends RepairFixture {
         metadata.tell(new RegisterDisk(metadata.map().disks().get(there.id()), 0));
         put(there, 1, 7);
         long marks = metadata.ask(new GetMemberMarks(new VolumeId(1), 1)).marks();
-        metadata.tell(new MemberCaughtUp(new VolumeId(1), 1, OpenStore.EPOCH, marks, 1));
+        metadata.tell(TestValues.memberCaughtUp(new VolumeId(1), 1, OpenStore.EPOCH, marks, 1));
         runUntil(engine, () -> onTheMap(1).isCurrent());
         assertIsHere(1, 7);
     }

@@ -122,7 +122,7 @@ abstract class RepairFixture {
                         time,
                         time,
                         new Random(1)),
-                new RepairEngine.Pace(1L << 40, Duration.ofDays(7)),
+                RepairEngine.Pace.forDisks(1, 1L << 40, Duration.ofDays(7), RepairEngine.Pace.DEFAULT_MOVE_PERCENT),
                 queue);
     }
 

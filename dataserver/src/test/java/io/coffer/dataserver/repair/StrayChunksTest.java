@@ -39,7 +39,7 @@ final class StrayChunksTest {
     @BeforeEach
     void open() throws Exception {
         first = OpenStore.on(new CrashableFileSystem());
-        DiskDirectory.Owner owner = new DiskDirectory.Owner(OpenStore.CLUSTER, OpenStore.NODE, null);
+        DiskDirectory.Owner owner = new DiskDirectory.Owner(OpenStore.CLUSTER, OpenStore.NODE, null, ClusterMap.EMPTY);
         DiskDirectory.open(other, "disk", owner, 1, new Random(2)).close(); // for an id of its own
         second = OpenStore.on(other);
         follow(new ProtectionScheme.Replicated(1));
@@ -47,7 +47,7 @@ final class StrayChunksTest {
 
     /** The second disk has the volume's first slot. The other slots are on disks in these states, which are never asked. */
     private void follow(ProtectionScheme scheme, Disk.State... others) {
-        LocalChunkStore store = new LocalChunkStore(List.of(first.disk, second.disk));
+        LocalChunkStore store = new LocalChunkStore(List.of(first.disk, second.disk), (_, _) -> {});
         List<Member> members = new ArrayList<>(List.of(new Member(OpenStore.NODE, second.id())));
         List<Disk> disks = new ArrayList<>(List.of(
                 new Disk(first.id(), OpenStore.NODE, "/first", Disk.State.HEALTHY, 1, 1),
@@ -129,7 +129,7 @@ final class StrayChunksTest {
     void aSweepGoesOnAfterTheDiskOfTheSlotWasAway() throws Exception {
         first.put(first.address(1), BYTES);
         second.put(second.address(1), BYTES);
-        ofMembers = new LocalChunkStore(List.of());
+        ofMembers = new LocalChunkStore(List.of(), (_, _) -> {});
         sweep();
         assertThat(first.store.has(first.address(1))).isTrue();
 

@@ -47,7 +47,7 @@ final class HungDiskTest {
     void open() throws Exception {
         hung = OpenStore.numbered(1, hanging);
         healthy = OpenStore.numbered(2, new CrashableFileSystem());
-        both = new LocalChunkStore(List.of(hung.disk, healthy.disk));
+        both = new LocalChunkStore(List.of(hung.disk, healthy.disk), (_, _) -> {});
         for (int i = 0; i < CHUNKS; i++) {
             hung.put(hung.address(i), OpenStore.bytes(i, CHUNK_BYTES));
             healthy.put(healthy.address(i), OpenStore.bytes(i, CHUNK_BYTES));

@@ -83,7 +83,7 @@ final class MissingChunkTest {
                         WallClock.SYSTEM,
                         Ticker.SYSTEM,
                         new Random(1)),
-                new RepairEngine.Pace(1 << 30, Duration.ofDays(1)),
+                RepairEngine.Pace.forDisks(1, 1 << 30, Duration.ofDays(1), RepairEngine.Pace.DEFAULT_MOVE_PERCENT),
                 queue);
         for (RepairStep step : engine.steps()) {
             threads.add(RepairThread.start("repair", step, Threads.PLATFORM));

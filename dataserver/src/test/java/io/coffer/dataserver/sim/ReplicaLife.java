@@ -148,7 +148,8 @@ public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
                         4 << 20,
                         4 << 20,
                         new MaintenanceRates(64 << 20, Duration.ofSeconds(30), 64 << 20)),
-                new RepairEngine.Pace(64 << 20, Duration.ofSeconds(60)));
+                RepairEngine.Pace.forDisks(
+                        1, 64 << 20, Duration.ofSeconds(60), RepairEngine.Pace.DEFAULT_MOVE_PERCENT));
         for (int number = 0; number < NODES; number++) {
             SimulatedNode node = new SimulatedNode(surroundings, number);
             nodes.add(node);

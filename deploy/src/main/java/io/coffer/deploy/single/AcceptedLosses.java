@@ -7,5 +7,5 @@ package io.coffer.deploy.single;
  * @param lostKey no directory has a cluster key that opens the secrets in the metadata
  */
 public record AcceptedLosses(boolean olderMetadata, boolean lostKey) {
-    static final AcceptedLosses NONE = new AcceptedLosses(false, false);
+    public static final AcceptedLosses NONE = new AcceptedLosses(false, false);
 }

@@ -227,14 +227,9 @@ public final class CofferServer implements AutoCloseable {
     /**
      * Starts a store and returns when it can serve.
      *
+     * @param accepted losses that the operator cannot undo, and that do not stop the start
      * @throws StartException with one line that says why it can't; nothing is left running
      */
-    public static CofferServer start(ServerConfig config, Map<String, String> environment)
-            throws StartException, InterruptedException {
-        return start(config, environment, AcceptedLosses.NONE);
-    }
-
-    /** The same in spite of losses that the operator cannot undo. */
     public static CofferServer start(ServerConfig config, Map<String, String> environment, AcceptedLosses accepted)
             throws StartException, InterruptedException {
         return start(config, environment, accepted, Optional.empty(), List.of());

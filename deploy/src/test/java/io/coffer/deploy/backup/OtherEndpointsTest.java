@@ -10,6 +10,7 @@ import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
 import io.coffer.deploy.config.ServerConfig;
+import io.coffer.deploy.single.AcceptedLosses;
 import io.coffer.deploy.single.CofferServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -85,7 +86,8 @@ final class OtherEndpointsTest {
                 + "'], s3: {address: '127.0.0.1:0'}, admin: {address: '127.0.0.1:0'}, tls: {enabled: true}}";
         try (CofferServer store = CofferServer.start(
                 ConfigLoader.load(ServerConfig.class, new ConfigSource("c.yaml", yaml, Map.of(), Set.of())),
-                Map.of("COFFER_ROOT_ACCESS_KEY", "key", "COFFER_ROOT_SECRET_KEY", "a-long-secret"))) {
+                Map.of("COFFER_ROOT_ACCESS_KEY", "key", "COFFER_ROOT_SECRET_KEY", "a-long-secret"),
+                AcceptedLosses.NONE)) {
             environment.put("AWS_ENDPOINT_URL", store.s3().toString());
             assertThatThrownBy(() -> list("none")).hasMessageContaining("--ca-file");
 

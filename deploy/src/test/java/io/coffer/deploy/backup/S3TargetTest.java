@@ -19,6 +19,7 @@ import io.coffer.common.id.ClusterId;
 import io.coffer.common.suite.Suite;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.config.ServerConfig;
+import io.coffer.deploy.single.AcceptedLosses;
 import io.coffer.deploy.single.CofferServer;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.ByteArrayInputStream;
@@ -62,7 +63,9 @@ final class S3TargetTest extends BackupTargetContract {
         ServerConfig config =
                 ConfigLoader.load(ServerConfig.class, new ConfigSource("c.yaml", yaml, Map.of(), Set.of()));
         server = CofferServer.start(
-                config, Map.of("COFFER_ROOT_ACCESS_KEY", ACCESS_KEY, "COFFER_ROOT_SECRET_KEY", SECRET_KEY));
+                config,
+                Map.of("COFFER_ROOT_ACCESS_KEY", ACCESS_KEY, "COFFER_ROOT_SECRET_KEY", SECRET_KEY),
+                AcceptedLosses.NONE);
         LocalStores.send(server, "PUT", "", new byte[0]);
     }
 

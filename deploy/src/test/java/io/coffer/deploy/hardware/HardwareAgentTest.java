@@ -3,12 +3,12 @@ package io.coffer.deploy.hardware;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.hardware.Condition;
 import io.coffer.common.hardware.Drive;
 import io.coffer.common.hardware.DriveHealth;
 import io.coffer.common.id.DiskId;
+import io.coffer.common.metadata.TestValues;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,9 @@ final class HardwareAgentTest {
         host.answer("sda", FakeHost.recorded("sas"));
         files = new AgentFiles(root);
         watch = new HardwareWatch(
-                () -> List.of(new DiskStatus(DISK, "/disks/1", Disk.State.HEALTHY, 1, 1, 0, 0, "")), files, () -> now);
+                () -> List.of(TestValues.diskStatus(DISK, "/disks/1", Disk.State.HEALTHY, 1, 1, 0, 0, "")),
+                files,
+                () -> now);
     }
 
     private HardwareAgent agent() throws IOException {

@@ -7,6 +7,7 @@ import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.share.ShareConfig;
+import io.coffer.deploy.single.AcceptedLosses;
 import io.coffer.deploy.single.CofferServer;
 import io.coffer.gateway.api.files.FileEntry;
 import io.coffer.gateway.api.files.FileException;
@@ -68,7 +69,8 @@ final class MountFixture implements AutoCloseable {
                 "directories: ['" + directory + "']\ns3:\n  address: 127.0.0.1:0\nadmin:\n  address: 127.0.0.1:0\n";
         return CofferServer.start(
                 ConfigLoader.load(ServerConfig.class, new ConfigSource("c.yaml", yaml, Map.of(), Set.of())),
-                Map.of("COFFER_ROOT_ACCESS_KEY", ACCESS_KEY, "COFFER_ROOT_SECRET_KEY", SECRET_KEY));
+                Map.of("COFFER_ROOT_ACCESS_KEY", ACCESS_KEY, "COFFER_ROOT_SECRET_KEY", SECRET_KEY),
+                AcceptedLosses.NONE);
     }
 
     MountFixture(CofferServer store, Path directory) throws IOException {

@@ -73,6 +73,7 @@ final class EmptyMountPointTest {
         String yaml = "directories: " + paths + "\ns3:\n  address: 127.0.0.1:0\nadmin:\n  address: 127.0.0.1:0\n";
         return CofferServer.start(
                 ConfigLoader.load(ServerConfig.class, new ConfigSource("c.yaml", yaml, Map.of(), Set.of())),
-                Map.of("COFFER_ROOT_ACCESS_KEY", "ROOTKEY", "COFFER_ROOT_SECRET_KEY", "secret-0123456789"));
+                Map.of("COFFER_ROOT_ACCESS_KEY", "ROOTKEY", "COFFER_ROOT_SECRET_KEY", "secret-0123456789"),
+                AcceptedLosses.NONE);
     }
 }

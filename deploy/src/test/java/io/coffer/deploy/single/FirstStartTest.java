@@ -39,7 +39,7 @@ final class FirstStartTest {
     }
 
     private void refused(ServerConfig config, Map<String, String> environment, String... words) {
-        assertThatThrownBy(() -> CofferServer.start(config, environment))
+        assertThatThrownBy(() -> CofferServer.start(config, environment, AcceptedLosses.NONE))
                 .isInstanceOf(StartException.class)
                 .hasMessageContainingAll(words);
         assertThat(temp.resolve("data")).doesNotExist();
@@ -73,11 +73,13 @@ final class FirstStartTest {
 
     @Test
     void anExistingStoreIsNotOpenedWhereAPortIsTaken() throws Exception {
-        CofferServer.start(config(FREE, FREE, ""), Map.of()).close();
+        CofferServer.start(config(FREE, FREE, ""), Map.of(), AcceptedLosses.NONE)
+                .close();
         List<Path> before = files();
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             ServerConfig config = config("127.0.0.1:" + taken.getLocalPort(), FREE, "");
-            assertThatThrownBy(() -> CofferServer.start(config, Map.of())).hasMessageContaining("--s3 names another");
+            assertThatThrownBy(() -> CofferServer.start(config, Map.of(), AcceptedLosses.NONE))
+                    .hasMessageContaining("--s3 names another");
         }
         assertThat(files()).isEqualTo(before);
     }

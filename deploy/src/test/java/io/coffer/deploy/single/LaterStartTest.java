@@ -93,7 +93,8 @@ final class LaterStartTest {
                 .formatted(temp.resolve("a"), temp.resolve("b"), port);
         return CofferServer.start(
                 ConfigLoader.load(ServerConfig.class, new ConfigSource("c.yaml", yaml, Map.of(), Set.of())),
-                environment);
+                environment,
+                AcceptedLosses.NONE);
     }
 
     /** The refusal of a request for a bucket that does not exist. */

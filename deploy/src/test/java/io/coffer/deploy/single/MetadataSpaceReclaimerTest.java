@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.id.DiskId;
+import io.coffer.common.metadata.TestValues;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
@@ -33,7 +34,7 @@ final class MetadataSpaceReclaimerTest {
     }
 
     private static DiskStatus status(String path, Disk.State state) {
-        return new DiskStatus(
+        return TestValues.diskStatus(
                 new DiskId(UUID.nameUUIDFromBytes(path.getBytes(StandardCharsets.UTF_8))),
                 path,
                 state,

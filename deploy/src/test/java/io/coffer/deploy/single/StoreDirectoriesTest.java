@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.dataserver.format.DiskIdentity;
@@ -39,7 +40,7 @@ class StoreDirectoriesTest {
         MetaServer.open(
                         MetaServerConfig.alone(new MetaServerIdentity(identity.cluster(), identity.node())),
                         directories.first().inside(StoreDirectory.META),
-                        WallClock.SYSTEM,
+                        new ClusterClock(WallClock.SYSTEM),
                         Ticker.SYSTEM)
                 .close();
         for (StoreDirectory directory : directories.all()) {

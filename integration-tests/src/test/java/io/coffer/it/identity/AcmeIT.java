@@ -18,6 +18,7 @@ import io.coffer.deploy.node.GatewayProcess;
 import io.coffer.deploy.node.MetaserverProcess;
 import io.coffer.deploy.node.ProcessEnvironment;
 import io.coffer.deploy.node.RemovedNodeExit;
+import io.coffer.deploy.single.AcceptedLosses;
 import io.coffer.deploy.single.CofferServer;
 import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
@@ -162,7 +163,7 @@ class AcmeIT {
                 tls: {enabled: true, acme: {%s, names: [%s]}}
                 """.formatted(
                         directory.resolve("data"), ports.https, S3, ports.http, ports.admin, pebble.settings(), S3));
-        CofferServer server = keep(CofferServer.start(config, ROOT));
+        CofferServer server = keep(CofferServer.start(config, ROOT, AcceptedLosses.NONE));
         List<String> connection = List.of(
                 "--admin",
                 server.admin().toString(),
@@ -182,7 +183,7 @@ class AcmeIT {
 
         end(server);
         pebble.setReachable(false);
-        keep(CofferServer.start(config, ROOT));
+        keep(CofferServer.start(config, ROOT, AcceptedLosses.NONE));
         assertThat(serial(ports.https, S3, root)).isEqualTo(issued);
         assertThat(admin(connection, "certificate", "list")).containsPattern("ACME .* VALID");
         assertThat(pebble.orders()).isEqualTo(2);

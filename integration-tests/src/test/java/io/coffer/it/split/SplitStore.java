@@ -22,6 +22,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.dataserver.DataServer;
@@ -136,13 +137,14 @@ final class SplitStore implements AutoCloseable {
                 new MetaServerConfig(
                         identity,
                         Optional.empty(),
+                        Optional.empty(),
                         groups,
                         alone.raft(),
                         alone.batches(),
                         alone.cacheBytes(),
                         alone.writeBufferBytes()),
                 RealFileSystem.at(directory.resolve("meta").toString()),
-                WallClock.SYSTEM,
+                new ClusterClock(WallClock.SYSTEM),
                 Ticker.SYSTEM);
     }
 

@@ -10,6 +10,7 @@ import io.coffer.common.id.PartitionId;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.BucketSettings;
@@ -19,7 +20,6 @@ import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.DeleteTarget;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
-import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.VersionsPage;
@@ -125,7 +125,7 @@ final class BucketSettingsSim {
             finisher = new BucketFinisher(new Calls(groups, time, random), LedGroups.of(LOW, HIGH), time);
             AccountId owner = new AccountId("000000000001");
             groups.given()
-                    .bucket(new Bucket(
+                    .bucket(TestValues.bucket(
                             new BucketId(1),
                             "bucket",
                             owner,
@@ -253,8 +253,7 @@ final class BucketSettingsSim {
             Partition partition = MetadataService.partitionOf(bucket, key);
             VersionsPage page = groups.ask(
                     partition.group(),
-                    new ObjectQuery.ListVersions(
-                            MetadataService.ref(bucket, partition), key, "", "", null, Query.MAX_PAGE));
+                    TestValues.listVersions(MetadataService.ref(bucket, partition), key, "", "", null, Query.MAX_PAGE));
             Set<Long> found = new HashSet<>();
             page.entries().forEach(entry -> {
                 if (entry instanceof Reply.Entry.Item<ObjectVersion>(ObjectVersion version)) {

@@ -19,6 +19,7 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand;
@@ -140,7 +141,7 @@ final class RebuildTimeSim {
                 new RepairReport(0, 0, List.of(), false, paces.get(node.id()).bytesPerSecond());
         return map.disks().values().stream()
                 .filter(disk -> disk.node().equals(node.id()))
-                .map(disk -> new DiskStatus(disk.id(), "", disk.state(), DISK_BYTES, disk.freeBytes(), 0, 1, "")
+                .map(disk -> TestValues.diskStatus(disk.id(), "", disk.state(), DISK_BYTES, disk.freeBytes(), 0, 1, "")
                         .withRepair(report))
                 .toList();
     }

@@ -14,6 +14,7 @@ import io.coffer.common.cluster.MemberBytes;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.dataserver.chunk.Doubt;
 import io.coffer.dataserver.chunk.OwnChunks;
 import io.coffer.dataserver.disk.CheckCursor;
@@ -139,7 +140,8 @@ final class SimulatedChunks implements OwnChunks {
             Map<VolumeId, MemberBytes> members = new HashMap<>();
             chunks.forEach((key, stored) -> members.merge(
                     key.volume(), new MemberBytes(stored.bytes.length, stored.bytes.length), MemberBytes::plus));
-            return new DiskStatus(id, "/" + id, state, capacity, isFull() ? 0 : capacity - used, used, sequence, "")
+            return TestValues.diskStatus(
+                            id, "/" + id, state, capacity, isFull() ? 0 : capacity - used, used, sequence, "")
                     .withMembers(members);
         }
     }

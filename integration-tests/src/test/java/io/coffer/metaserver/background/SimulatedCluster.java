@@ -122,7 +122,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
         LedGroups groups = LedGroups.of(GroupId.ONLY_BUCKETS);
         calls = new Calls(metadata, time, random);
         maintenance = new MaintenanceWatch(calls, time, LOST_AFTER);
-        Chunks chunks = new Chunks(this);
+        Chunks chunks = new Chunks(this, Runnable::run, Duration.ZERO);
         orphanNotes = new OrphanNotes(calls);
         reporter = new DiskReporter(calls, this::statuses, groups, orphanNotes, time);
         keeper = new VolumeKeeper(calls, groups, this::statuses, time, () -> List.of(policy.name()), false);

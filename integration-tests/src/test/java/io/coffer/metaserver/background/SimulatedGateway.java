@@ -3,6 +3,7 @@ package io.coffer.metaserver.background;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.chunk.ChunkAddress;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
@@ -27,6 +28,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.store.extent.ChunkPlaces;
+import io.coffer.gateway.store.extent.RemoteExtents;
 import io.coffer.gateway.store.extent.StandInCoder;
 import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
@@ -90,7 +92,13 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
         InstantSource clock = () -> Instant.ofEpochMilli(network.time.millis());
         metadata = new MetadataService(cluster.metadata, clock, () -> random, Duration.ofSeconds(1));
         ChunkPlaces places = new ChunkPlaces(
-                new ClusterMapCache(metadata, clock), cluster, new MemberHealth(network.time), this::report, location);
+                new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY),
+                cluster,
+                new MemberHealth(network.time),
+                this::report,
+                location,
+                new MetricSet(),
+                RemoteExtents.NONE);
         metrics = places.metrics();
         reader = new ObjectReader(metadata, places, buffers);
         writer = new ObjectWriter(
@@ -146,7 +154,7 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
             byte[] bytes = new byte[length];
             random.nextBytes(bytes);
             String key = ledger.announce(bytes);
-            try (StoredBody stored = writer.write(cluster.bucket, key, body(bytes), digest -> {})) {
+            try (StoredBody stored = writer.write(cluster.bucket, key, body(bytes), digest -> {}, null, false)) {
                 stored.commit(() -> put(key, stored.payload()));
                 network.tally.saw(Tally.Seen.OBJECT_WRITTEN);
             }

@@ -143,7 +143,8 @@ final class SimulatedNode extends SimulatedNetwork.Host {
         repair = new RepairEngine(
                 new RepairEngine.Environment(
                         self.id(), chunks, cluster, () -> map, group, Runnable::run, time, time, cluster.random),
-                new RepairEngine.Pace(Long.MAX_VALUE / 4, Duration.ofHours(1)),
+                RepairEngine.Pace.forDisks(
+                        1, Long.MAX_VALUE / 4, Duration.ofHours(1), RepairEngine.Pace.DEFAULT_MOVE_PERCENT),
                 queue);
         strays = new StrayChunks(self.id(), chunks, cluster, () -> map);
     }

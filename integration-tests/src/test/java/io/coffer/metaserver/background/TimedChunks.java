@@ -12,6 +12,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.sim.Simulation;
 import io.coffer.dataserver.chunk.Doubt;
 import io.coffer.dataserver.chunk.OwnChunks;
@@ -108,7 +109,7 @@ final class TimedChunks implements OwnChunks {
     @Override
     public List<DiskStatus> disks() {
         return map.disks().keySet().stream()
-                .map(disk -> new DiskStatus(disk, "", Disk.State.HEALTHY, 0, 0, 0, 1, ""))
+                .map(disk -> TestValues.diskStatus(disk, "", Disk.State.HEALTHY, 0, 0, 0, 1, ""))
                 .toList();
     }
 

@@ -51,11 +51,6 @@ final class Chunks {
     /** Disks that have a call to answer. */
     private final Set<DiskId> asked = ConcurrentHashMap.newKeySet();
 
-    /** Deletes on the caller's thread, which waits for each disk as long as the disk's store does. */
-    Chunks(ChunkStores stores) {
-        this(stores, Runnable::run, Duration.ZERO);
-    }
-
     /**
      * Deletes on many disks side by side.
      *

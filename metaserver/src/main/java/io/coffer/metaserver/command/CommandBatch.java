@@ -18,11 +18,6 @@ public record CommandBatch(
         envelopes = List.copyOf(envelopes);
     }
 
-    /** A batch of a leader that doesn't tell how its state is. */
-    public CommandBatch(long stampMicros, long elapsedMicros, List<Envelope> envelopes) {
-        this(stampMicros, elapsedMicros, Failures.UNKNOWN, ChangesHash.NONE, envelopes);
-    }
-
     /** A command and the request that carries it. */
     public record Envelope(RequestId request, Command<?> command) {}
 }

@@ -23,15 +23,6 @@ public final class CommandBatchCodec {
                 .build();
     }
 
-    public static ByteBuffer encode(CommandBatch batch) {
-        List<CommandMessages.Envelope> envelopes =
-                new ArrayList<>(batch.envelopes().size());
-        for (CommandBatch.Envelope envelope : batch.envelopes()) {
-            envelopes.add(message(envelope));
-        }
-        return encode(batch.stampMicros(), batch.elapsedMicros(), batch.failures(), batch.changes(), envelopes);
-    }
-
     /** A batch of messages that {@link #message} made. Inline bytes are copied once, here. */
     public static ByteBuffer encode(
             long stampMicros,

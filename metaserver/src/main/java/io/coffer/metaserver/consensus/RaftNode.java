@@ -171,19 +171,6 @@ public final class RaftNode implements Closeable {
         }
     }
 
-    /** The same without TLS. */
-    public static RaftNode start(
-            FileSystem directory,
-            ClusterId cluster,
-            NodeId self,
-            Optional<String> address,
-            RaftSettings settings,
-            ReplicatedState.Opener opener,
-            List<GroupSpec> groups)
-            throws IOException {
-        return start(directory, cluster, self, address, Optional.empty(), settings, opener, groups);
-    }
-
     private Parameters parameters(Optional<ClusterTls> tls) {
         Parameters parameters = new Parameters();
         GrpcConfigKeys.Server.setServicesCustomizer(

@@ -143,11 +143,6 @@ public final class GroupMachine implements AutoCloseable {
         return new GroupMachine(store, new BucketGroupRules(group), queries);
     }
 
-    /** Opens a group without tracking the nodes' heartbeats. */
-    public static GroupMachine open(GroupId group, String directory, StoreResources resources, MapListener map) {
-        return open(group, directory, resources, map, NodeVersions.NONE);
-    }
-
     /** The last entry that was applied. */
     public AppliedIndex applied() {
         return store.applied();

@@ -16,9 +16,9 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Step;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.cluster.BackupMarks;
 import io.coffer.common.metadata.encryption.Seal;
@@ -117,8 +117,13 @@ final class BackupHoldTest {
     }
 
     private void reclaim() throws Exception {
-        Reclaimer reclaimer =
-                new Reclaimer(calls, new Chunks(cluster), cluster.groups, time, hold, () -> List.of(VOLUME.policy()));
+        Reclaimer reclaimer = new Reclaimer(
+                calls,
+                new Chunks(cluster, Runnable::run, Duration.ZERO),
+                cluster.groups,
+                time,
+                hold,
+                () -> List.of(VOLUME.policy()));
         while (reclaimer.run() == Step.Progress.MORE) {}
     }
 
@@ -180,7 +185,14 @@ final class BackupHoldTest {
                 .times(1)
                 .when(call -> call.message() instanceof ReclaimQuery.DueExtents));
 
-        new Reclaimer(calls, new Chunks(cluster), cluster.groups, new ManualTime(later), hold, List::of).run();
+        new Reclaimer(
+                        calls,
+                        new Chunks(cluster, Runnable::run, Duration.ZERO),
+                        cluster.groups,
+                        new ManualTime(later),
+                        hold,
+                        List::of)
+                .run();
 
         assertThat(cluster.released(ONE)).containsExactly(named);
         assertThat(stored()).contains(named);
@@ -281,7 +293,8 @@ final class BackupHoldTest {
                             new FindRuns(TestGroup.PARTITION, key, ByteBuffer.allocate(0), Long.MAX_VALUE, false, 1))
                     .runs()
                     .getFirst();
-            replacements.add(new RunReplacement(run.position(), RunReplacement.fingerprint(run.stored()), successor));
+            replacements.add(
+                    new RunReplacement(run.position(), RunReplacement.fingerprint(run.stored()), successor, false));
         });
         assertThat(metadata.tell(group, new RewriteCommand.ReplaceRuns(TestGroup.PARTITION, true, replacements))
                         .count())
@@ -361,7 +374,7 @@ final class BackupHoldTest {
     void theReplacedCopiesOfAllGroupsGoBeforeAnOlderDeletedObject() throws Exception {
         metadata.tell(
                 TWO,
-                new PartitionCommand.OpenPartition(
+                TestValues.openPartition(
                         TestGroup.BUCKET, new Partition(TestGroup.PARTITION.partition(), "", "", TWO, 1)));
         ExtentSlice deleted = put(ONE, "deleted", VOLUME);
         ExtentSlice near = put(ONE, "converted", VOLUME);
@@ -390,7 +403,7 @@ final class BackupHoldTest {
     private List<ExtentId> deleteAndConvert() throws Exception {
         metadata.tell(
                 TWO,
-                new PartitionCommand.OpenPartition(
+                TestValues.openPartition(
                         TestGroup.BUCKET, new Partition(TestGroup.PARTITION.partition(), "", "", TWO, 1)));
         ExtentSlice deleted = put(ONE, "deleted", VOLUME);
         ExtentSlice converted = put(TWO, "converted", VOLUME);
@@ -539,7 +552,8 @@ final class BackupHoldTest {
         time.advance(Duration.ofHours(2));
         assertThat(new PartReleaser(calls, cluster.groups).lateness()).isPositive();
         release(Duration.ZERO);
-        Reclaimer paused = new Reclaimer(calls, new Chunks(cluster), cluster.groups, time, hold, List::of);
+        Reclaimer paused = new Reclaimer(
+                calls, new Chunks(cluster, Runnable::run, Duration.ZERO), cluster.groups, time, hold, List::of);
         time.advance(Duration.ofDays(6));
         assertThat(paused.lateness()).isNegative();
         time.advance(Duration.ofDays(2));

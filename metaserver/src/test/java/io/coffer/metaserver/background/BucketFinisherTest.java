@@ -7,6 +7,7 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.job.Step;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.BucketSetting;
@@ -37,7 +38,7 @@ final class BucketFinisherTest {
     private final BucketFinisher finisher = new BucketFinisher(cluster.calls(), cluster.groups, time);
 
     private Bucket bucket(Bucket.State state) {
-        Bucket bucket = new Bucket(
+        Bucket bucket = TestValues.bucket(
                 new BucketId(1),
                 "b",
                 new AccountId("000000000001"),
@@ -108,7 +109,7 @@ final class BucketFinisherTest {
         bucket(Bucket.State.DELETING);
         metadata.given().object(metadata.bucket("b"), "a", 1);
         for (int i = 0; i < Limits.MAX_PURGES; i++) {
-            Bucket other = new Bucket(
+            Bucket other = TestValues.bucket(
                     new BucketId(100 + i),
                     "other-" + i,
                     new AccountId("000000000001"),

@@ -9,6 +9,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.BucketQuery;
@@ -18,7 +19,6 @@ import io.coffer.common.metadata.bucket.GetUsage;
 import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.Purge;
 import io.coffer.common.metadata.bucket.RetentionMode;
@@ -59,7 +59,7 @@ final class BucketPurgerTest {
 
     @BeforeEach
     void fill() {
-        Bucket bucket = new Bucket(
+        Bucket bucket = TestValues.bucket(
                 BUCKET,
                 "b",
                 new AccountId("000000000001"),
@@ -217,7 +217,7 @@ final class BucketPurgerTest {
                 assertThat(cluster.isOpen(LOW)).isTrue();
             }
             // A closed partition answers no query.
-            metadata.tell(ONE, new PartitionCommand.ReopenPartition(BUCKET, LOW.id()));
+            metadata.tell(ONE, TestValues.reopenPartition(BUCKET, LOW.id()));
             assertThat(metadata.ask(ONE, new GetUsage(new PartitionRef(BUCKET, LOW.id(), 1)))
                             .versions())
                     .as("only what is locked is left")

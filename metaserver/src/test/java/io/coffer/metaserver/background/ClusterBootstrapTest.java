@@ -14,11 +14,11 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
-import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -54,7 +54,7 @@ final class ClusterBootstrapTest {
 
     private static List<DiskStatus> disks(int count) {
         return IntStream.range(0, count)
-                .mapToObj(i -> new DiskStatus(
+                .mapToObj(i -> TestValues.diskStatus(
                         new DiskId(new UUID(2, i)), "/disk" + i, Disk.State.HEALTHY, 1000, 900, 0, 7, ""))
                 .toList();
     }
@@ -66,7 +66,7 @@ final class ClusterBootstrapTest {
             for (int index = 0; index < volume.members().size(); index++) {
                 long marks = metadata.ask(new ClusterQuery.GetMemberMarks(volume.id(), index))
                         .marks();
-                metadata.tell(new VolumeCommand.MemberCaughtUp(volume.id(), index, volume.epoch(), marks, 7));
+                metadata.tell(TestValues.memberCaughtUp(volume.id(), index, volume.epoch(), marks, 7));
             }
         }
         return ready;
@@ -277,7 +277,7 @@ final class ClusterBootstrapTest {
         metadata.forgetCalls();
         DiskStatus first = disks(2).getFirst();
         reported = List.of(
-                new DiskStatus(first.disk(), first.path(), Disk.State.READ_ONLY, 1000, 1, 5, 8, "full"),
+                TestValues.diskStatus(first.disk(), first.path(), Disk.State.READ_ONLY, 1000, 1, 5, 8, "full"),
                 disks(2).getLast());
         reporter.run();
         assertThat(metadata.commands()).containsExactly(new ReportDisk(first.disk(), Disk.State.READ_ONLY, 1000, 1, 8));
@@ -314,7 +314,7 @@ final class ClusterBootstrapTest {
         metadata.forgetCalls();
         DiskStatus first = disks(2).getFirst();
         reported = List.of(
-                new DiskStatus(first.disk(), first.path(), first.state(), 1000, first.freeBytes(), 5, 77, ""),
+                TestValues.diskStatus(first.disk(), first.path(), first.state(), 1000, first.freeBytes(), 5, 77, ""),
                 disks(2).getLast());
         time.advance(Limits.SEQUENCE_REPORTED_EVERY.minusSeconds(1));
         reporter.run();

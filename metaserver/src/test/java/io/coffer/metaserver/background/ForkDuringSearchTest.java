@@ -51,7 +51,7 @@ final class ForkDuringSearchTest {
     void itsChunksAreNoOrphans() throws Exception {
         forkBeforeEachCall(cluster -> OrphanCollector.ofAll(
                 cluster.calls(),
-                new Chunks(cluster),
+                new Chunks(cluster, Runnable::run, Duration.ZERO),
                 cluster.groups,
                 time,
                 Limits.COMMIT_LIMIT.plusHours(1),

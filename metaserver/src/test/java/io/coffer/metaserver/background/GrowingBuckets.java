@@ -8,9 +8,9 @@ import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.cluster.NodeCommand;
@@ -177,8 +177,8 @@ final class GrowingBuckets {
     }
 
     private void create(Source source) {
-        Bucket bucket = metadata.tell(new BucketCommand.CreateBucket(
-                        source.name, source.name, OWNER, "us-east-1", "", BucketSettings.UNSET))
+        Bucket bucket = metadata.tell(
+                        TestValues.createBucket(source.name, source.name, OWNER, "us-east-1", "", BucketSettings.UNSET))
                 .bucket();
         Partition partition = bucket.partitions().getFirst();
         groups.stream()

@@ -8,6 +8,7 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.cluster.Heartbeat;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.ManualTime;
@@ -57,7 +58,7 @@ final class HeartbeatsTest {
     @Test
     void theDisksOfASilentNodeHaveNoStatus() {
         DiskStatus status =
-                new DiskStatus(new DiskId(new UUID(2, 0)), "/disk", Disk.State.HEALTHY, 1000, 900, 0, 1, "");
+                TestValues.diskStatus(new DiskId(new UUID(2, 0)), "/disk", Disk.State.HEALTHY, 1000, 900, 0, 1, "");
         heartbeats.received(new Heartbeat(id(0), List.of(status), time.millis()));
         time.advance(Limits.DOWN_AFTER.minusMillis(1));
         assertThat(heartbeats.disks(id(0))).containsExactly(status);

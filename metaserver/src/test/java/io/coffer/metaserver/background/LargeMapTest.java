@@ -11,9 +11,9 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.job.Step;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.cluster.ClusterCommand;
@@ -166,7 +166,7 @@ final class LargeMapTest {
     }
 
     private Bucket create(String name) {
-        return metadata.tell(new BucketCommand.CreateBucket(name, name, OWNER, "us-east-1", "", BucketSettings.UNSET))
+        return metadata.tell(TestValues.createBucket(name, name, OWNER, "us-east-1", "", BucketSettings.UNSET))
                 .bucket();
     }
 

@@ -12,6 +12,7 @@ import io.coffer.common.lifecycle.LifecycleFilter;
 import io.coffer.common.lifecycle.LifecycleRule;
 import io.coffer.common.lifecycle.LifecycleRules;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.BucketQuery;
@@ -92,7 +93,7 @@ final class LifecycleEngineTest {
 
     private static ByteBuffer rules(int days) {
         return LifecycleCodec.encode(new LifecycleRules(
-                List.of(new LifecycleRule(
+                List.of(TestValues.lifecycleRule(
                         "r", true, false, LifecycleFilter.ALL, new LifecycleRule.Expiration.AfterDays(days), null, 0)),
                 false));
     }
@@ -249,7 +250,7 @@ final class LifecycleEngineTest {
         VersionId held = versions.get(1).version();
         metadata.tell(
                 partition.group(),
-                new ObjectCommand.ChangeVersion(
+                TestValues.changeVersion(
                         ref(), "k", new VersionSelector.Exact(held), new VersionChange.LegalHold(true)));
         runAll();
         assertThat(versions())
@@ -266,8 +267,7 @@ final class LifecycleEngineTest {
         VersionId held = expireWithAllVersions(3).get(1).version();
         VersionChange hold =
                 new VersionChange.Retention(RetentionMode.GOVERNANCE, 0, EventHold.on(new HoldDuration(1, 0)), false);
-        metadata.tell(
-                partition.group(), new ObjectCommand.ChangeVersion(ref(), "k", new VersionSelector.Exact(held), hold));
+        metadata.tell(partition.group(), TestValues.changeVersion(ref(), "k", new VersionSelector.Exact(held), hold));
         runAll();
         time.advance(Duration.ofMillis(5 * DAY));
         runAll();
@@ -301,7 +301,15 @@ final class LifecycleEngineTest {
             putVersion();
         }
         LifecycleRule rule = new LifecycleRule(
-                "r", true, false, LifecycleFilter.ALL, new LifecycleRule.Expiration.AfterDays(1), null, 0, true);
+                "r",
+                true,
+                false,
+                LifecycleFilter.ALL,
+                new LifecycleRule.Expiration.AfterDays(1),
+                null,
+                0,
+                true,
+                List.of());
         store(LifecycleCodec.encode(new LifecycleRules(List.of(rule), false)));
         time.advance(Duration.ofMillis(2 * DAY));
         while (tally.metrics().value("coffer.lifecycle.looked") == 0) {

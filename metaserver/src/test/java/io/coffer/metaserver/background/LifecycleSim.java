@@ -15,6 +15,7 @@ import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.BucketSettings;
@@ -36,7 +37,6 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.upload.Upload;
 import io.coffer.common.metadata.upload.UploadCommand;
-import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.common.suite.Seeds;
 import io.coffer.common.suite.Suite;
 import io.coffer.common.time.ManualTime;
@@ -253,9 +253,9 @@ final class LifecycleSim {
         }
 
         private List<Upload> uploads() throws RefusedException {
-            return items(metadata.ask(
-                            TestGroup.GROUP, new UploadQuery.ListUploads(TestGroup.PARTITION, "", "", "", null, 1000))
-                    .entries());
+            return items(
+                    metadata.ask(TestGroup.GROUP, TestValues.listUploads(TestGroup.PARTITION, "", "", "", null, 1000))
+                            .entries());
         }
 
         private static <T> List<T> items(List<Reply.Entry<T>> entries) {
@@ -350,7 +350,7 @@ final class LifecycleSim {
             if (version != null) {
                 metadata.attempt(
                         TestGroup.GROUP,
-                        new ObjectCommand.ChangeVersion(
+                        TestValues.changeVersion(
                                 TestGroup.PARTITION,
                                 version.key(),
                                 new VersionSelector.Exact(version.version()),
@@ -415,7 +415,8 @@ final class LifecycleSim {
                     expiration,
                     random.nextBoolean() ? new Noncurrent(newer > 0 && random.nextBoolean() ? 0 : days, newer) : null,
                     plain && random.nextInt(3) == 0 ? days : 0,
-                    expiration instanceof Expiration.AfterDays && random.nextBoolean());
+                    expiration instanceof Expiration.AfterDays && random.nextBoolean(),
+                    List.of());
         }
 
         // The calls of the leaders
@@ -512,7 +513,7 @@ final class LifecycleSim {
         }
 
         private Bucket bucket() {
-            return new Bucket(
+            return TestValues.bucket(
                     TestGroup.BUCKET,
                     "b",
                     TestGroup.OWNER,

@@ -57,7 +57,7 @@ final class OrphanCollectorTest {
     private final MemoryCluster cluster = new MemoryCluster(time, 2);
 
     private final MemoryMetadata metadata = cluster.metadata;
-    private final Chunks chunks = new Chunks(cluster);
+    private final Chunks chunks = new Chunks(cluster, Runnable::run, Duration.ZERO);
     private final Random random = new Random(3);
     private OrphanCollector collector = collector();
 

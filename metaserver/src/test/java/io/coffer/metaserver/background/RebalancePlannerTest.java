@@ -14,6 +14,7 @@ import io.coffer.common.cluster.UnsettledMember;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.placement.DiskRoom;
 import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.placement.RebalancePlan;
@@ -98,7 +99,7 @@ final class RebalancePlannerTest {
             long used =
                     members.values().stream().mapToLong(MemberBytes::occupied).sum();
             long free = disk.totalBytes() - used;
-            statuses.add(new DiskStatus(disk.id(), "", disk.state(), disk.totalBytes(), free, used, 1, "")
+            statuses.add(TestValues.diskStatus(disk.id(), "", disk.state(), disk.totalBytes(), free, used, 1, "")
                     .withMembers(members));
             return disk.withReport(disk.state(), disk.totalBytes(), free);
         });

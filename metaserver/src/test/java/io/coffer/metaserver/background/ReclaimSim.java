@@ -16,9 +16,9 @@ import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.cluster.BackupMarks;
 import io.coffer.common.metadata.cluster.DocumentReply;
@@ -147,7 +147,7 @@ final class ReclaimSim {
             for (GroupId group : cluster.groups.all()) {
                 metadata.tell(
                         group,
-                        new PartitionCommand.OpenPartition(
+                        TestValues.openPartition(
                                 TestGroup.BUCKET, new Partition(TestGroup.PARTITION.partition(), "", "", group, 1)));
             }
             cluster.diskCallFails = () -> random.nextDouble() < faultRate;
@@ -159,7 +159,7 @@ final class ReclaimSim {
         }
 
         private void restart() {
-            Chunks chunks = new Chunks(cluster);
+            Chunks chunks = new Chunks(cluster, Runnable::run, Duration.ZERO);
             Calls calls = cluster.calls();
             reclaimer = new Reclaimer(
                     calls, chunks, cluster.groups, skewed, new BackupHold(calls, RETENTION), () -> POLICIES);

@@ -14,8 +14,8 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Step;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.Payload;
@@ -57,7 +57,7 @@ final class ReclaimTest {
     private final MemoryCluster cluster = new MemoryCluster(time, 2);
 
     private final MemoryMetadata metadata = cluster.metadata;
-    private final Chunks chunks = new Chunks(cluster);
+    private final Chunks chunks = new Chunks(cluster, Runnable::run, Duration.ZERO);
     private final Reclaimer reclaimer = reclaimer(chunks);
     private final Random random = new Random(3);
 
@@ -276,7 +276,7 @@ final class ReclaimTest {
     void partsAreReleasedWhileThereAreAny() throws Exception {
         PartReleaser releaser = new PartReleaser(cluster.calls(), cluster.groups);
         Partition partition = new Partition(TestGroup.PARTITION.partition(), "", "", TWO, 1);
-        metadata.tell(TWO, new PartitionCommand.OpenPartition(TestGroup.BUCKET, partition));
+        metadata.tell(TWO, TestValues.openPartition(TestGroup.BUCKET, partition));
         for (int i = 0; i <= Limits.RELEASED_PER_STEP; i++) {
             Payload content = new Payload.Extents(List.of(new ExtentSlice(written(), VOLUME.id(), TWO, 1, 0, 1)));
             metadata.tell(TWO, TestGroup.put("k", 1, content, WriteCondition.NONE, Versioning.UNVERSIONED));

@@ -9,6 +9,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.time.ManualTime;
@@ -47,7 +48,7 @@ class SlowDisksTest {
     /** Reports these access times for a while, 0 for an idle disk, and returns the numbers of the slow disks. */
     private List<Integer> after(int seconds, int... millis) throws Exception {
         List<DiskStatus> statuses = IntStream.range(0, millis.length)
-                .mapToObj(i -> new DiskStatus(disk(i), "/d", Disk.State.HEALTHY, 100, 50, 0, 0, "")
+                .mapToObj(i -> TestValues.diskStatus(disk(i), "/d", Disk.State.HEALTHY, 100, 50, 0, 0, "")
                         .withAccessMicros(1000L * millis[i]))
                 .toList();
         for (int passed = 0; passed < seconds; passed += 2) {

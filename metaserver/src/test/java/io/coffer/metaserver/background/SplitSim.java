@@ -160,7 +160,7 @@ final class SplitSim {
 
         private void restart() {
             Calls calls = cluster.calls();
-            Chunks chunks = new Chunks(cluster);
+            Chunks chunks = new Chunks(cluster, Runnable::run, Duration.ZERO);
             GroupSplit.Parts parts =
                     new GroupSplit.Parts(calls, this, _ -> this, Runnable::run, time, LIMITS, new SplitCounts());
             splitters = List.of(new GroupSplitter(parts, this), new GroupSplitter(parts, this));

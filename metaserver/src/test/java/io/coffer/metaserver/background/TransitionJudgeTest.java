@@ -10,6 +10,7 @@ import io.coffer.common.lifecycle.LifecycleFilter;
 import io.coffer.common.lifecycle.LifecycleRule;
 import io.coffer.common.lifecycle.LifecycleRules;
 import io.coffer.common.lifecycle.LifecycleTransition;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.object.EventHold;
@@ -49,7 +50,7 @@ class TransitionJudgeTest {
     }
 
     private static ObjectVersion version(long millis, boolean latest, long size, @Nullable StorageClass in) {
-        return new ObjectVersion(
+        return TestValues.objectVersion(
                 "k",
                 new VersionId(millis + 1),
                 false,

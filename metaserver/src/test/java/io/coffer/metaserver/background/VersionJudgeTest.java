@@ -7,6 +7,7 @@ import io.coffer.common.lifecycle.LifecycleDay;
 import io.coffer.common.lifecycle.LifecycleFilter;
 import io.coffer.common.lifecycle.LifecycleRule;
 import io.coffer.common.lifecycle.LifecycleRules;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Provenance;
@@ -23,7 +24,7 @@ final class VersionJudgeTest {
     private static final long WRITTEN = 1_760_000_000_000L;
     private static final long ARRIVED = WRITTEN + 100 * DAY;
     private static final LifecycleRules RULES = new LifecycleRules(
-            List.of(new LifecycleRule(
+            List.of(TestValues.lifecycleRule(
                     "r",
                     true,
                     false,

@@ -12,6 +12,7 @@ import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Step;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.time.ManualTime;
@@ -54,7 +55,7 @@ final class VolumeKeeperTest {
 
     private List<DiskStatus> statuses(Node node) {
         return cluster.metadata.map().disks().values().stream()
-                .map(disk -> new DiskStatus(disk.id(), "", disk.state(), DISK_BYTES, DISK_BYTES / 2, 0, 1, "")
+                .map(disk -> TestValues.diskStatus(disk.id(), "", disk.state(), DISK_BYTES, DISK_BYTES / 2, 0, 1, "")
                         .withMembers(sizesOn(disk)))
                 .toList();
     }

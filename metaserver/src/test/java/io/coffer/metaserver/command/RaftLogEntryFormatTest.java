@@ -22,6 +22,7 @@ import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Command;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.BucketSettings;
@@ -76,7 +77,7 @@ class RaftLogEntryFormatTest {
     private static final PartitionRef PARTITION = new PartitionRef(new BucketId(7), new PartitionId(3), 1);
 
     private static CommandBatch batch() {
-        return new CommandBatch(
+        return TestBatches.of(
                 1_760_000_000_000_001L,
                 0,
                 List.of(
@@ -120,8 +121,7 @@ class RaftLogEntryFormatTest {
                                         Versioning.UNVERSIONED)),
                         new CommandBatch.Envelope(
                                 new RequestId(9, 10),
-                                new BucketCommand.CreateBucket(
-                                        "B", "b", OWNER, "us-east-1", "", Versioning.UNVERSIONED))));
+                                TestValues.createBucket("B", "b", OWNER, "us-east-1", "", Versioning.UNVERSIONED))));
     }
 
     @Test
@@ -145,7 +145,7 @@ class RaftLogEntryFormatTest {
 
     @Test
     void aBatchHasItsBytes() {
-        ByteBuffer bytes = CommandBatchCodec.encode(batch());
+        ByteBuffer bytes = TestBatches.encode(batch());
         assertThat(HEX.formatHex(bytes.array())).isEqualTo(GOLDEN);
     }
 
@@ -156,7 +156,7 @@ class RaftLogEntryFormatTest {
     }
 
     private static CommandBatch conditionalDeletes() {
-        return new CommandBatch(
+        return TestBatches.of(
                 1,
                 0,
                 List.of(new CommandBatch.Envelope(
@@ -179,7 +179,7 @@ class RaftLogEntryFormatTest {
 
     @Test
     void deletesOnConditionHaveTheirBytes() {
-        assertThat(HEX.formatHex(CommandBatchCodec.encode(conditionalDeletes()).array()))
+        assertThat(HEX.formatHex(TestBatches.encode(conditionalDeletes()).array()))
                 .isEqualTo(GOLDEN_CONDITIONAL_DELETES);
         assertThat(CommandBatchCodec.decode(ByteBuffer.wrap(HEX.parseHex(GOLDEN_CONDITIONAL_DELETES))))
                 .isEqualTo(conditionalDeletes());
@@ -188,7 +188,7 @@ class RaftLogEntryFormatTest {
     @Test
     void theLeadersFailuresHaveTheirBytes() {
         CommandBatch batch = new CommandBatch(1, 0, new Failures(0x0102, 7), ChangesHash.NONE, List.of());
-        assertThat(HEX.formatHex(CommandBatchCodec.encode(batch).array())).isEqualTo("08012102010000000000002808");
+        assertThat(HEX.formatHex(TestBatches.encode(batch).array())).isEqualTo("08012102010000000000002808");
         assertThat(CommandBatchCodec.decode(ByteBuffer.wrap(HEX.parseHex("08012102010000000000002808"))))
                 .isEqualTo(batch);
         assertThat(CommandBatchCodec.decode(ByteBuffer.wrap(HEX.parseHex("0801")))
@@ -203,7 +203,7 @@ class RaftLogEntryFormatTest {
         CommandBatch batch =
                 new CommandBatch(1, 0, Failures.UNKNOWN, new ChangesHash(1, 5, 9, 0x0102030405060708L), List.of());
         String golden = "0801" + "320f" + "0801" + "1005" + "1809" + "210807060504030201";
-        assertThat(HEX.formatHex(CommandBatchCodec.encode(batch).array())).isEqualTo(golden);
+        assertThat(HEX.formatHex(TestBatches.encode(batch).array())).isEqualTo(golden);
         assertThat(CommandBatchCodec.decode(ByteBuffer.wrap(HEX.parseHex(golden))))
                 .isEqualTo(batch);
         // An entry from a release that lacks the field.
@@ -214,7 +214,7 @@ class RaftLogEntryFormatTest {
 
     @Test
     void raisesOfTheVersionHaveTheirBytes() {
-        CommandBatch batch = new CommandBatch(
+        CommandBatch batch = TestBatches.of(
                 1,
                 0,
                 List.of(
@@ -222,7 +222,7 @@ class RaftLogEntryFormatTest {
                         new CommandBatch.Envelope(new RequestId(1, 2), new RaiseGroupVersion(2))));
         String golden = "0801121b0a120901000000000000001102000000000000001205e203020802"
                 + "121b0a120901000000000000001102000000000000001205e208020802";
-        assertThat(HEX.formatHex(CommandBatchCodec.encode(batch).array())).isEqualTo(golden);
+        assertThat(HEX.formatHex(TestBatches.encode(batch).array())).isEqualTo(golden);
         assertThat(CommandBatchCodec.decode(ByteBuffer.wrap(HEX.parseHex(golden))))
                 .isEqualTo(batch);
     }
@@ -230,10 +230,10 @@ class RaftLogEntryFormatTest {
     @Test
     void theReplacementOfAStandInHasItsBytes() {
         ReplaceStandIn replace = new ReplaceStandIn(new ExtentId(3, 4), new ExtentId(5, 4), new VolumeId(6));
-        CommandBatch batch = new CommandBatch(1, 0, List.of(new CommandBatch.Envelope(new RequestId(1, 2), replace)));
+        CommandBatch batch = TestBatches.of(1, 0, List.of(new CommandBatch.Envelope(new RequestId(1, 2), replace)));
         String golden = "080112430a12090100000000000000110200000000000000122d"
                 + "b2092a0a1209030000000000000011040000000000000012120905000000000000001104000000000000001806";
-        assertThat(HEX.formatHex(CommandBatchCodec.encode(batch).array())).isEqualTo(golden);
+        assertThat(HEX.formatHex(TestBatches.encode(batch).array())).isEqualTo(golden);
         assertThat(CommandBatchCodec.decode(ByteBuffer.wrap(HEX.parseHex(golden))))
                 .isEqualTo(batch);
     }
@@ -244,11 +244,11 @@ class RaftLogEntryFormatTest {
                 new ObjectLock(true, new ObjectLock.DefaultRetention(RetentionMode.GOVERNANCE, 30, 0)),
                 2);
         BucketId bucket = new BucketId(7);
-        return new CommandBatch(
+        return TestBatches.of(
                 1,
                 0,
                 Stream.of(
-                                new BucketCommand.CreateBucket(
+                                TestValues.createBucket(
                                         "b",
                                         "b",
                                         OWNER,
@@ -292,14 +292,14 @@ class RaftLogEntryFormatTest {
 
     @Test
     void settingsHaveTheirBytes() {
-        assertThat(HEX.formatHex(CommandBatchCodec.encode(settings()).array())).isEqualTo(GOLDEN_SETTINGS);
+        assertThat(HEX.formatHex(TestBatches.encode(settings()).array())).isEqualTo(GOLDEN_SETTINGS);
         assertThat(CommandBatchCodec.decode(ByteBuffer.wrap(HEX.parseHex(GOLDEN_SETTINGS))))
                 .isEqualTo(settings());
     }
 
     @Test
     void aBucketOfATenantInAnyCaseHasItsBytes() {
-        CommandBatch batch = new CommandBatch(
+        CommandBatch batch = TestBatches.of(
                 1,
                 0,
                 List.of(new CommandBatch.Envelope(
@@ -307,7 +307,7 @@ class RaftLogEntryFormatTest {
                         new BucketCommand.CreateBucket("B", "b t", OWNER, "r", "", BucketSettings.UNSET, "t", true))));
         String golden = "0801122f0a12090100000000000000110200000000000000121942170a0142120362207418"
                 + "94b4e4f4cb032201724201744801";
-        assertThat(HEX.formatHex(CommandBatchCodec.encode(batch).array())).isEqualTo(golden);
+        assertThat(HEX.formatHex(TestBatches.encode(batch).array())).isEqualTo(golden);
         assertThat(CommandBatchCodec.decode(ByteBuffer.wrap(HEX.parseHex(golden))))
                 .isEqualTo(batch);
     }
@@ -318,7 +318,7 @@ class RaftLogEntryFormatTest {
         ClientToken token = new ClientToken(1, 2, ByteBuffer.wrap(new byte[] {7, 8}));
         VersionId version = new VersionId(9);
         BucketId bucket = new BucketId(7);
-        return new CommandBatch(
+        return TestBatches.of(
                 1,
                 0,
                 Stream.of(
@@ -379,7 +379,7 @@ class RaftLogEntryFormatTest {
 
     @Test
     void appendsHaveTheirBytes() {
-        assertThat(HEX.formatHex(CommandBatchCodec.encode(appends()).array())).isEqualTo(GOLDEN_APPENDS);
+        assertThat(HEX.formatHex(TestBatches.encode(appends()).array())).isEqualTo(GOLDEN_APPENDS);
         assertThat(CommandBatchCodec.decode(ByteBuffer.wrap(HEX.parseHex(GOLDEN_APPENDS))))
                 .isEqualTo(appends());
     }

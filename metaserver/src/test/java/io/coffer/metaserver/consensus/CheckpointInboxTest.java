@@ -152,8 +152,8 @@ final class CheckpointInboxTest {
     @Test
     void aCheckpointThatTheDiskHasNoRoomForIsRefusedBeforeItComes() throws IOException {
         FileSystem disk = RealFileSystem.at(group);
-        CheckpointInbox full =
-                inbox(RealFileSystem.at(group).keeping(disk.space().usableBytes() - ConsensusLimits.SPARE_BYTES));
+        long kept = disk.space().usableBytes() - ConsensusLimits.SPARE_BYTES;
+        CheckpointInbox full = inbox(RealFileSystem.at(group).keeping(_ -> kept));
         SnapshotChunkProto offer = offer("offered-1", 700, file("a", "first")).toBuilder()
                 .setFileChunks(0, file("a", "first").toBuilder().setTotalSize(1L << 40))
                 .build();

@@ -86,6 +86,7 @@ final class CheckpointTransferTest {
                 CLUSTER,
                 peers.get(i).node(),
                 Optional.of(peers.get(i).address()),
+                Optional.empty(),
                 SETTINGS,
                 TextState.withTables(i == 0 ? TABLES : 0),
                 groups);

@@ -59,6 +59,7 @@ final class Groups {
                 CLUSTER,
                 SELF,
                 Optional.empty(),
+                Optional.empty(),
                 settings,
                 TextState::open,
                 List.of(GroupSpec.alone(GroupId.SYSTEM, SELF), GroupSpec.alone(DATA, SELF)));

@@ -104,6 +104,7 @@ final class PeersTest {
                 CLUSTER,
                 peers.get(i).node(),
                 Optional.of(peers.get(i).address()),
+                Optional.empty(),
                 settings,
                 opener,
                 List.of(new GroupSpec(DATA, peers)));

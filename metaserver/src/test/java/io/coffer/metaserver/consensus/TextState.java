@@ -9,6 +9,7 @@ import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand.PutObject;
 import io.coffer.common.metadata.object.ObjectQuery.GetObject;
@@ -239,7 +240,7 @@ final class TextState implements ReplicatedState {
         if (etag == null) {
             throw new RefusedException(Refusal.NO_SUCH_KEY);
         }
-        ObjectVersion version = new ObjectVersion(
+        ObjectVersion version = TestValues.objectVersion(
                 get.key(),
                 new VersionId(1),
                 false,

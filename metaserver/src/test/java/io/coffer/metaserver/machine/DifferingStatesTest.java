@@ -27,6 +27,7 @@ import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.Difference;
 import io.coffer.metaserver.command.Failures;
 import io.coffer.metaserver.query.MapListener;
+import io.coffer.metaserver.query.NodeVersions;
 import io.coffer.metaserver.state.bucket.BucketRows;
 import io.coffer.metaserver.state.bucket.Usage;
 import io.coffer.metaserver.store.GroupKind;
@@ -75,7 +76,8 @@ final class DifferingStatesTest {
     }
 
     private GroupMachine open(String name) {
-        return GroupMachine.open(TestGroup.GROUP, directory.resolve(name).toString(), resources, MapListener.NONE);
+        return GroupMachine.open(
+                TestGroup.GROUP, directory.resolve(name).toString(), resources, MapListener.NONE, NodeVersions.NONE);
     }
 
     private void apply(Command<?> command) {

@@ -13,7 +13,9 @@ import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.Outcome;
+import io.coffer.metaserver.command.TestBatches;
 import io.coffer.metaserver.query.MapListener;
+import io.coffer.metaserver.query.NodeVersions;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.AppliedIndex;
 import io.coffer.metaserver.store.StoreResources;
@@ -107,7 +109,7 @@ class GroupMachineTest {
 
     @Test
     void commandsOfABatchSeeTheOnesBefore() throws RefusedException {
-        CommandBatch batch = new CommandBatch(
+        CommandBatch batch = TestBatches.of(
                 group.nowMillis() * 1000,
                 0,
                 List.of(
@@ -133,7 +135,8 @@ class GroupMachineTest {
         group.machine().checkpoint(copy);
         group.tell(put("a", "later"));
         try (StoreResources resources = new StoreResources(16 << 20, 8 << 20);
-                GroupMachine opened = GroupMachine.open(TestGroup.GROUP, copy, resources, MapListener.NONE)) {
+                GroupMachine opened =
+                        GroupMachine.open(TestGroup.GROUP, copy, resources, MapListener.NONE, NodeVersions.NONE)) {
             assertThat(opened.applied().index())
                     .isEqualTo(group.machine().applied().index() - 1);
             ObjectReply read = opened.answer(new io.coffer.common.metadata.object.ObjectQuery.GetObject(

@@ -14,6 +14,7 @@ import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.GetUsage;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
@@ -39,6 +40,7 @@ import io.coffer.common.metadata.standin.StandInsReply;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.CommandBatchCodec;
 import io.coffer.metaserver.command.Outcome;
+import io.coffer.metaserver.command.TestBatches;
 import io.coffer.metaserver.query.BucketGroupQueries;
 import io.coffer.metaserver.query.MapListener;
 import io.coffer.metaserver.query.SystemGroupQueries;
@@ -169,7 +171,7 @@ public final class TestGroup implements AutoCloseable {
         long stamp = 0;
         for (CommandBatch entry : log) {
             if (entry.stampMicros() != stamp || random.nextInt(5) == 0) {
-                test.apply(new CommandBatch(stamp, 0, batch));
+                test.apply(TestBatches.of(stamp, 0, batch));
                 batch.clear();
                 if (random.nextInt(50) == 0) {
                     test.restart();
@@ -178,12 +180,12 @@ public final class TestGroup implements AutoCloseable {
             stamp = entry.stampMicros();
             batch.addAll(entry.envelopes());
         }
-        test.apply(new CommandBatch(stamp, 0, batch));
+        test.apply(TestBatches.of(stamp, 0, batch));
         return test;
     }
 
     public static PartitionCommand.OpenPartition openPartition(String start, String end) {
-        return new PartitionCommand.OpenPartition(
+        return TestValues.openPartition(
                 BUCKET, new Partition(PARTITION.partition(), start, end, GROUP, PARTITION.epoch()));
     }
 
@@ -256,7 +258,7 @@ public final class TestGroup implements AutoCloseable {
     /** Applies the next entry of the log. */
     public List<Outcome> apply(CommandBatch batch) {
         log.add(batch);
-        return machine.applyBatch(term, index++, CommandBatchCodec.decode(CommandBatchCodec.encode(batch)));
+        return machine.applyBatch(term, index++, CommandBatchCodec.decode(TestBatches.encode(batch)));
     }
 
     public long nowMillis() {
@@ -292,7 +294,7 @@ public final class TestGroup implements AutoCloseable {
 
     @SuppressWarnings("unchecked")
     public <R extends Reply> R tell(RequestId request, Command<R> command) throws RefusedException {
-        CommandBatch batch = new CommandBatch(
+        CommandBatch batch = TestBatches.of(
                 nowMillis * 1000, watchedMillis * 1000, List.of(new CommandBatch.Envelope(request, command)));
         watchedMillis = 0;
         return switch (apply(batch).getFirst()) {

@@ -8,6 +8,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -75,8 +76,7 @@ public final class Given {
     /** An active bucket of one partition, made by the commands that a gateway gives. Its owner is created if need be. */
     public Bucket bucket(String name, AccountId owner) {
         owner(owner);
-        Bucket bucket = metadata.tell(
-                        new BucketCommand.CreateBucket(name, name, owner, "us-east-1", "", BucketSettings.UNSET))
+        Bucket bucket = metadata.tell(TestValues.createBucket(name, name, owner, "us-east-1", "", BucketSettings.UNSET))
                 .bucket();
         openPartitions(bucket);
         metadata.tell(new BucketCommand.ActivateBucket(bucket.id()));

@@ -8,6 +8,7 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.CommandBatchCodec;
 import io.coffer.metaserver.command.Outcome;
+import io.coffer.metaserver.command.TestBatches;
 import io.coffer.metaserver.machine.GroupMachine;
 import io.coffer.metaserver.query.BucketGroupQueries;
 import io.coffer.metaserver.query.GroupQueries;
@@ -66,9 +67,9 @@ final class MemoryGroup implements AutoCloseable {
         CommandBounds.check(command);
         long elapsedMillis = index == 0 ? 0 : Math.max(0, nowMillis - lastEntryMillis);
         lastEntryMillis = nowMillis;
-        CommandBatch batch = new CommandBatch(
+        CommandBatch batch = TestBatches.of(
                 nowMillis * 1000, elapsedMillis * 1000, List.of(new CommandBatch.Envelope(request, command)));
-        CommandBatch logged = CommandBatchCodec.decode(CommandBatchCodec.encode(batch));
+        CommandBatch logged = CommandBatchCodec.decode(TestBatches.encode(batch));
         return switch (machine.applyBatch(term, index++, logged).getFirst()) {
             case Outcome.Applied applied -> (R) applied.reply();
             case Outcome.Refused refused -> throw refused.why();

@@ -17,6 +17,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.account.AccessKeyReply;
 import io.coffer.common.metadata.account.Account;
@@ -136,7 +137,7 @@ class SystemGroupQueriesTest {
     // Buckets
 
     private Bucket create(String name, AccountId owner, String region) throws RefusedException {
-        return group.tell(new BucketCommand.CreateBucket(
+        return group.tell(TestValues.createBucket(
                         name, name.toLowerCase(Locale.ROOT), owner, region, "", Versioning.UNVERSIONED))
                 .bucket();
     }

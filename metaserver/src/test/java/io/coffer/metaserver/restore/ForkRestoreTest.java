@@ -30,6 +30,7 @@ import io.coffer.common.metadata.split.SplitCommand;
 import io.coffer.metaserver.machine.GroupMachine;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.query.MapListener;
+import io.coffer.metaserver.query.NodeVersions;
 import io.coffer.metaserver.state.bucket.BucketRows;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.content.ContentRows;
@@ -138,7 +139,7 @@ final class ForkRestoreTest extends RestoreFixture {
         String directory = directoryOf(fork.child());
         group.machine().checkpoint(directory);
         try (StoreResources resources = new StoreResources(8 << 20, 4 << 20)) {
-            GroupMachine.open(fork.child(), directory, resources, MapListener.NONE)
+            GroupMachine.open(fork.child(), directory, resources, MapListener.NONE, NodeVersions.NONE)
                     .close();
         }
         system.tell(new LayoutCommand.FinishSplit(fork, List.of(server)));

@@ -21,12 +21,12 @@ import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.cluster.BackupNotes;
@@ -117,14 +117,13 @@ abstract class RestoreFixture {
         try (TestGroup system = TestGroup.system(temp.resolve("0"))) {
             system.tell(new ClusterCommand.InitializeCluster(CLUSTER));
             system.tell(new AccountCommand.CreateAccount(TestGroup.OWNER, "f".repeat(64), "root", "", true));
-            bucket = system.tell(new BucketCommand.CreateBucket(
-                            "b", "b", TestGroup.OWNER, "us-east-1", "", Versioning.UNVERSIONED))
+            bucket = system.tell(
+                            TestValues.createBucket("b", "b", TestGroup.OWNER, "us-east-1", "", Versioning.UNVERSIONED))
                     .bucket();
             system.tell(new BucketCommand.ActivateBucket(bucket.id()));
         }
         group = TestGroup.existing(temp.resolve("1"));
-        group.tell(new PartitionCommand.OpenPartition(
-                bucket.id(), bucket.partitions().getFirst()));
+        group.tell(TestValues.openPartition(bucket.id(), bucket.partitions().getFirst()));
         takenMillis = group.nowMillis();
         for (int disk = 0; disk < DISKS; disk++) {
             disks.addDisk(member(disk).node(), member(disk).disk());

@@ -74,7 +74,7 @@ final class RewrittenRestoreTest extends RestoreFixture {
                 .runs()
                 .getFirst();
         RunReplacement replacement =
-                new RunReplacement(run.position(), RunReplacement.fingerprint(run.stored()), successor);
+                new RunReplacement(run.position(), RunReplacement.fingerprint(run.stored()), successor, false);
         return group.tell(new RewriteCommand.ReplaceRuns(ref(bucket), isNew, List.of(replacement)))
                         .count()
                 == 1;

@@ -13,6 +13,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.SystemGroupCommand;
 import io.coffer.common.metadata.SystemGroupQuery;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.cluster.ClusterCommand;
@@ -322,7 +323,7 @@ final class CallerRightsTest {
                 .isEmpty();
         assertThat(tell(role -> new NodeCommand.ReassignDisk(disk(OTHER).id(), self(role))))
                 .isEqualTo(NO_DATASERVER);
-        assertThat(tell(role -> new VolumeCommand.MemberCaughtUp(new VolumeId(1), 0, 1, 1, 1)))
+        assertThat(tell(role -> TestValues.memberCaughtUp(new VolumeId(1), 0, 1, 1, 1)))
                 .isEqualTo(NO_GATEWAY);
         assertThat(tell(role -> new VolumeCommand.MarkBehind(List.of())))
                 .as("a dataserver reports its own lost chunks")

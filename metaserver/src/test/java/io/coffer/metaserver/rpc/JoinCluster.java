@@ -17,6 +17,7 @@ import io.coffer.common.rpc.ClusterTls;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.JoinClient;
 import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.ManualTime;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
@@ -62,7 +63,7 @@ final class JoinCluster implements AutoCloseable {
         server = MetaServer.open(
                 MetaServerConfig.alone(new MetaServerIdentity(identity.cluster(), identity.node())),
                 RealFileSystem.at(directory.resolve("meta")),
-                time,
+                new ClusterClock(time),
                 Ticker.SYSTEM);
         server.awaitLeaders(PATIENCE);
         first.handOver(server.client(), founded.clusterKey());

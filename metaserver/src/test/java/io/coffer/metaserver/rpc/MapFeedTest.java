@@ -21,11 +21,11 @@ final class MapFeedTest {
                 from,
                 revision,
                 new Changes<>(Map.of(node, new Node(node, "s/r/h", "")), Set.of()),
-                Changes.none(),
-                Changes.none(),
-                Changes.none(),
-                Changes.none(),
-                Changes.none());
+                new Changes<>(Map.of(), Set.of()),
+                new Changes<>(Map.of(), Set.of()),
+                new Changes<>(Map.of(), Set.of()),
+                new Changes<>(Map.of(), Set.of()),
+                new Changes<>(Map.of(), Set.of()));
     }
 
     private MapFeed.Next after(long revision) throws InterruptedException {

@@ -8,6 +8,7 @@ import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectQuery;
@@ -18,7 +19,6 @@ import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.standin.ReplaceStandIn;
-import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.rules.ModelBucket.Piece;
 import io.coffer.metaserver.rules.ModelBucket.Version;
@@ -82,21 +82,20 @@ final class BucketChecks {
         model.keys.forEach((key, versions) -> versions.forEach(version -> expected.add(key + " " + version.sequence()
                 + (version == versions.getFirst() ? " latest" : "") + (version.nullVersion() ? " null" : "")
                 + (version.marker() ? " marker" : ""))));
-        List<String> found =
-                group.ask(new ObjectQuery.ListVersions(PARTITION, "", "", "", null, 1000)).entries().stream()
-                        .map(BucketChecks::item)
-                        .map(version -> version.key() + " " + version.version().sequence()
-                                + (version.latest() ? " latest" : "") + (version.nullVersion() ? " null" : "")
-                                + (version.deleteMarker() ? " marker" : ""))
-                        .toList();
+        List<String> found = group.ask(TestValues.listVersions(PARTITION, "", "", "", null, 1000)).entries().stream()
+                .map(BucketChecks::item)
+                .map(version -> version.key() + " " + version.version().sequence()
+                        + (version.latest() ? " latest" : "") + (version.nullVersion() ? " null" : "")
+                        + (version.deleteMarker() ? " marker" : ""))
+                .toList();
         assertThat(found).isEqualTo(expected.subList(0, Math.min(expected.size(), 1000)));
-        assertThat(group.ask(new ObjectQuery.ListObjects(PARTITION, "", "", "", 1000)).entries().stream()
+        assertThat(group.ask(TestValues.listObjects(PARTITION, "", "", "", 1000)).entries().stream()
                         .map(BucketChecks::item)
                         .map(ObjectVersion::key))
                 .isEqualTo(model.keys.keySet().stream()
                         .filter(key -> model.current(key) != null)
                         .toList());
-        assertThat(group.ask(new UploadQuery.ListUploads(PARTITION, "", "", "", null, 1000))
+        assertThat(group.ask(TestValues.listUploads(PARTITION, "", "", "", null, 1000))
                         .entries())
                 .hasSize(Math.min(1000, model.uploads.size()));
     }

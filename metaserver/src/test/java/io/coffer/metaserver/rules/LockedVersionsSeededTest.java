@@ -17,6 +17,7 @@ import io.coffer.common.metadata.BucketGroupCommand;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
@@ -164,7 +165,7 @@ class LockedVersionsSeededTest {
             } else if (answer instanceof PurgedReply reply) {
                 purged = reply.last();
                 // Locked versions stay, and their bucket is reopened.
-                group.tell(new PartitionCommand.ReopenPartition(BUCKET, PARTITION.partition()));
+                group.tell(TestValues.reopenPartition(BUCKET, PARTITION.partition()));
             }
         } catch (RefusedException e) {
             assertThat(e.refusal()).isNotNull();
@@ -222,12 +223,12 @@ class LockedVersionsSeededTest {
             return null;
         }
         assertThat(locked).noneMatch(kept -> kept.key().equals(key) && VersionSelector.NULL.equals(kept.version()));
-        group.tell(new ObjectCommand.ChangeVersion(
+        group.tell(TestValues.changeVersion(
                 PARTITION,
                 key,
                 VersionSelector.NULL,
                 new VersionChange.Retention(lock.mode(), lock.untilMillis(), lock.eventHold(), false)));
-        group.tell(new ObjectCommand.ChangeVersion(
+        group.tell(TestValues.changeVersion(
                 PARTITION, key, VersionSelector.NULL, new VersionChange.LegalHold(lock.hold())));
         return VersionSelector.NULL;
     }
@@ -280,7 +281,7 @@ class LockedVersionsSeededTest {
         all.put(PartitionCommand.OpenPartition.class, () -> {
             Partition partition = new Partition(PARTITION.partition(), "", "", GROUP, PARTITION.epoch());
             return random.nextBoolean()
-                    ? new PartitionCommand.OpenPartition(BUCKET, partition)
+                    ? TestValues.openPartition(BUCKET, partition)
                     : new PartitionCommand.OpenPartition(
                             BUCKET, partition, anySettings().settings());
         });
@@ -290,7 +291,7 @@ class LockedVersionsSeededTest {
                 () -> new PartitionCommand.ClosePartition(BUCKET, PARTITION.partition()));
         all.put(
                 PartitionCommand.ReopenPartition.class,
-                () -> new PartitionCommand.ReopenPartition(BUCKET, PARTITION.partition()));
+                () -> TestValues.reopenPartition(BUCKET, PARTITION.partition()));
         all.put(ObjectCommand.PutObject.class, this::anyPut);
         all.put(ObjectCommand.AppendObject.class, this::anyAppend);
         all.put(ObjectCommand.ComposeObject.class, this::anyCompose);
@@ -510,11 +511,11 @@ class LockedVersionsSeededTest {
     private ObjectCommand.ChangeVersion anyChange() {
         Locked kept = aim();
         if (kept == null) {
-            return new ObjectCommand.ChangeVersion(PARTITION, key(), VersionSelector.LATEST, change(false));
+            return TestValues.changeVersion(PARTITION, key(), VersionSelector.LATEST, change(false));
         }
         // A permitted release of a hold is no attack on a version that only the hold protects.
         boolean mayLift = kept.lock().mode() == RetentionMode.COMPLIANCE;
-        return new ObjectCommand.ChangeVersion(PARTITION, kept.key(), kept.version(), change(mayLift));
+        return TestValues.changeVersion(PARTITION, kept.key(), kept.version(), change(mayLift));
     }
 
     private VersionChange change(boolean mayLift) {
@@ -549,7 +550,7 @@ class LockedVersionsSeededTest {
     /** A partition with locked versions is never closed; one that still was without any is opened again. */
     private void checkOpen() throws RefusedException {
         if (locked.isEmpty()) {
-            group.tell(new PartitionCommand.ReopenPartition(BUCKET, PARTITION.partition()));
+            group.tell(TestValues.reopenPartition(BUCKET, PARTITION.partition()));
         } else {
             group.usage();
         }

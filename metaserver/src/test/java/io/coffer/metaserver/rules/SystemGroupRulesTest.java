@@ -18,6 +18,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.SystemGroupCommand;
 import io.coffer.common.metadata.SystemGroupQuery;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.account.AccessKeyReply;
 import io.coffer.common.metadata.account.Account;
@@ -159,7 +160,7 @@ class SystemGroupRulesTest {
     // Buckets
 
     private static CreateBucket bucket(String name, AccountId owner) {
-        return new CreateBucket(
+        return TestValues.createBucket(
                 name, name.toLowerCase(java.util.Locale.ROOT), owner, "us-east-1", "replica-3", Versioning.UNVERSIONED);
     }
 
@@ -284,7 +285,7 @@ class SystemGroupRulesTest {
             active(name, ANN);
         }
         active("abb", BOB);
-        group.tell(new CreateBucket("ad", "ad", ANN, "eu-west-1", "", Versioning.UNVERSIONED));
+        group.tell(TestValues.createBucket("ad", "ad", ANN, "eu-west-1", "", Versioning.UNVERSIONED));
         assertThat(list(ANN, "", "", "", 100)).containsExactly("aa", "ab", "ac", "ad", "b", "cc");
         assertThat(list(null, "", "", "", 100)).containsExactly("aa", "ab", "abb", "ac", "ad", "b", "cc");
         assertThat(list(ANN, "a", "", "", 100)).containsExactly("aa", "ab", "ac", "ad");

@@ -27,6 +27,7 @@ import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.Table;
 import io.coffer.metaserver.store.Tables;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -92,7 +93,7 @@ public final class RowInvariants {
             use(version.content());
         });
         each(ObjectRows.VERSIONS, (row, version) -> {
-            assertThat(ObjectRows.versionSequence(row)).isEqualTo(version.sequence());
+            assertThat(versionSequence(row)).isEqualTo(version.sequence());
             use(version.content());
             byte[] key = Keys.escapedKey(row);
             BucketId bucket = new BucketId(Keys.numberOf(row));
@@ -140,7 +141,7 @@ public final class RowInvariants {
         each(UploadRows.UPLOADS, (row, upload) -> uploads.add(UploadRows.uploadId(row)));
         each(ContentRows.PARTS, (row, part) -> {
             use(part.content());
-            UploadId upload = ContentRows.partOf(row);
+            UploadId upload = partOf(row);
             assertThat(uploads.contains(upload)
                             || reader.get(ContentRows.ASSEMBLIES, ContentRows.assembly(upload)) != null
                             || queued.contains(new ReleaseTask.UploadParts(upload)))
@@ -275,5 +276,15 @@ public final class RowInvariants {
         Map<Long, Long> inline = new HashMap<>();
         each(ContentRows.INLINE, (row, bytes) -> inline.put(Keys.numberOf(row), 1L));
         assertThat(inline).isEqualTo(inlineUses);
+    }
+
+    /** The upload of a part's row. */
+    private static UploadId partOf(byte[] row) {
+        ByteBuffer id = ByteBuffer.wrap(row);
+        return new UploadId(id.getLong(), id.getLong());
+    }
+
+    private static long versionSequence(byte[] row) {
+        return ~ByteBuffer.wrap(row).getLong(row.length - Long.BYTES);
     }
 }

@@ -9,6 +9,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.BucketSetting;
@@ -28,6 +29,7 @@ import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.CommandBatchCodec;
+import io.coffer.metaserver.command.TestBatches;
 import io.coffer.metaserver.state.bucket.BucketRows;
 import io.coffer.metaserver.state.bucket.StoredBucket;
 import io.coffer.metaserver.state.content.Content;
@@ -97,7 +99,7 @@ class EncryptedRowsFormatTest {
                         "bucket with encryption",
                         BucketRows.BUCKETS,
                         new StoredBucket(
-                                new Bucket(
+                                TestValues.bucket(
                                         BUCKET,
                                         "b",
                                         OWNER,
@@ -150,7 +152,7 @@ class EncryptedRowsFormatTest {
 
     private static CommandBatch commands() {
         PartitionRef partition = new PartitionRef(BUCKET, new PartitionId(3), 1);
-        return new CommandBatch(
+        return TestBatches.of(
                 1,
                 0,
                 Stream.of(
@@ -179,7 +181,7 @@ class EncryptedRowsFormatTest {
                 SealTable.PIECES,
                 ByteBuffer.wrap(new byte[] {5, 6}),
                 List.of(new SealRenewal.Pair(SEAL, new Seal(ByteBuffer.wrap(new byte[] {7})))));
-        return new CommandBatch(
+        return TestBatches.of(
                 1,
                 0,
                 Stream.of(new RenewSeals(key, 2, List.of()), new RenewSeals(key, 3, List.of(renewal)))
@@ -189,7 +191,7 @@ class EncryptedRowsFormatTest {
 
     @Test
     void renewalsHaveTheirBytes() {
-        assertThat(HEX.formatHex(CommandBatchCodec.encode(renewals()).array())).isEqualTo(GOLDEN_RENEWALS);
+        assertThat(HEX.formatHex(TestBatches.encode(renewals()).array())).isEqualTo(GOLDEN_RENEWALS);
         assertThat(CommandBatchCodec.decode(ByteBuffer.wrap(HEX.parseHex(GOLDEN_RENEWALS))))
                 .isEqualTo(renewals());
     }
@@ -218,7 +220,7 @@ class EncryptedRowsFormatTest {
 
     @Test
     void commandsHaveTheirBytes() {
-        assertThat(HEX.formatHex(CommandBatchCodec.encode(commands()).array())).isEqualTo(GOLDEN_COMMANDS);
+        assertThat(HEX.formatHex(TestBatches.encode(commands()).array())).isEqualTo(GOLDEN_COMMANDS);
         assertThat(CommandBatchCodec.decode(ByteBuffer.wrap(HEX.parseHex(GOLDEN_COMMANDS))))
                 .isEqualTo(commands());
     }

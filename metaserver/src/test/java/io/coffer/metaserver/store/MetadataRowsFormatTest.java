@@ -24,6 +24,7 @@ import io.coffer.common.id.VersionId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.AccessControlList;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -38,7 +39,6 @@ import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.cluster.DocumentReply;
-import io.coffer.common.metadata.cluster.JoinToken;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectAttributes;
@@ -132,7 +132,7 @@ class MetadataRowsFormatTest {
                         "bucket",
                         BucketRows.BUCKETS,
                         new StoredBucket(
-                                new Bucket(
+                                TestValues.bucket(
                                         BUCKET,
                                         "Photos",
                                         OWNER,
@@ -148,7 +148,7 @@ class MetadataRowsFormatTest {
                         "bucket with settings",
                         BucketRows.BUCKETS,
                         new StoredBucket(
-                                new Bucket(
+                                TestValues.bucket(
                                         BUCKET,
                                         "b",
                                         OWNER,
@@ -235,7 +235,7 @@ class MetadataRowsFormatTest {
                 new Golden<>(
                         "join token",
                         ClusterRows.TOKENS,
-                        new JoinToken(
+                        TestValues.joinToken(
                                 "t1",
                                 Node.Role.GATEWAY,
                                 ByteBuffer.wrap(new byte[] {1, 2}),
@@ -324,7 +324,8 @@ class MetadataRowsFormatTest {
                         ObjectRows.CLIENT_TOKENS,
                         new StoredToken(
                                 ByteBuffer.wrap(new byte[] {1, 2}),
-                                new PutReply(new VersionId(SEQUENCE), true, 1_760_000_000_000L)),
+                                new PutReply(new VersionId(SEQUENCE), true, 1_760_000_000_000L),
+                                null),
                         "0a0201021212090100ceeeb54006001001188080b3c19c33"),
                 new Golden<>(
                         "purge",

@@ -42,34 +42,6 @@ public record Bucket(
         partitions = List.copyOf(partitions);
     }
 
-    /** A bucket whose name is unique in the cluster and has one spelling. */
-    public Bucket(
-            BucketId id,
-            String name,
-            AccountId owner,
-            String region,
-            long createdMillis,
-            State state,
-            String policy,
-            List<Partition> partitions,
-            BucketSettings settings) {
-        this(id, name, owner, region, createdMillis, state, policy, partitions, settings, "", false);
-    }
-
-    /** A bucket of which nothing is set but versioning. */
-    public Bucket(
-            BucketId id,
-            String name,
-            AccountId owner,
-            String region,
-            long createdMillis,
-            State state,
-            Versioning versioning,
-            String policy,
-            List<Partition> partitions) {
-        this(id, name, owner, region, createdMillis, state, policy, partitions, BucketSettings.of(versioning));
-    }
-
     /** The name that tells it from the buckets of all tenants: {@code tenant:name}, or the name alone. */
     public String qualifiedName() {
         return new BucketName(tenant, name).toString();

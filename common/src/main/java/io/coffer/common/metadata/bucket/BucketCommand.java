@@ -33,23 +33,6 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
             String tenant,
             boolean anyCase)
             implements BucketCommand<BucketReply> {
-        /** A bucket whose name is unique in the cluster and has one spelling. */
-        public CreateBucket(
-                String name,
-                String foldedName,
-                AccountId owner,
-                String region,
-                String policy,
-                BucketSettings settings) {
-            this(name, foldedName, owner, region, policy, settings, "", false);
-        }
-
-        /** A bucket of which nothing is set but versioning. */
-        public CreateBucket(
-                String name, String foldedName, AccountId owner, String region, String policy, Versioning versioning) {
-            this(name, foldedName, owner, region, policy, BucketSettings.of(versioning));
-        }
-
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
             CommandMessages.CreateBucket.Builder m = envelope.getCreateBucketBuilder()

@@ -11,11 +11,6 @@ public sealed interface PartitionCommand<R extends Reply> extends BucketGroupCom
     /** Starts serving a partition; one that is served gets the settings, like {@link ApplySettings}. Idempotent. */
     record OpenPartition(BucketId bucket, Partition partition, PartitionSettings settings)
             implements PartitionCommand<Reply.Done> {
-        /** A partition that goes by what commands say. */
-        public OpenPartition(BucketId bucket, Partition partition) {
-            this(bucket, partition, PartitionSettings.UNTOLD);
-        }
-
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
             CommandMessages.OpenPartition.Builder m =
@@ -52,10 +47,6 @@ public sealed interface PartitionCommand<R extends Reply> extends BucketGroupCom
             implements PartitionCommand<Reply.Done> {
         public ReopenPartition(BucketId bucket, PartitionId partition, long endedPurge) {
             this(bucket, partition, endedPurge, 0);
-        }
-
-        public ReopenPartition(BucketId bucket, PartitionId partition) {
-            this(bucket, partition, 0);
         }
     }
 }

@@ -37,16 +37,6 @@ public record JoinToken(
         keyHash = keyHash.asReadOnlyBuffer();
     }
 
-    public JoinToken(
-            String id,
-            Node.Role role,
-            ByteBuffer secretHash,
-            long expiresMillis,
-            @Nullable NodeId node,
-            ByteBuffer keyHash) {
-        this(id, role, secretHash, expiresMillis, node, keyHash, false, "");
-    }
-
     /** Compares in constant time. */
     public boolean hasSecret(ByteBuffer hash) {
         return MessageDigest.isEqual(bytes(secretHash), bytes(hash));

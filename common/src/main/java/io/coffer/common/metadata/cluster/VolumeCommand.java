@@ -61,10 +61,5 @@ public sealed interface VolumeCommand<R extends Reply> extends SystemGroupComman
         public MemberCaughtUp {
             sources = List.copyOf(sources);
         }
-
-        /** Without sources. */
-        public MemberCaughtUp(VolumeId volume, int index, long epoch, long marks, long sequence) {
-            this(volume, index, epoch, marks, sequence, List.of());
-        }
     }
 }

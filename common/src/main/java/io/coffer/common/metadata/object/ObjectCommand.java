@@ -297,10 +297,6 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
     record ChangeVersion(
             PartitionRef partition, String key, VersionSelector version, VersionChange change, boolean ifCurrent)
             implements ObjectCommand<PutReply> {
-        public ChangeVersion(PartitionRef partition, String key, VersionSelector version, VersionChange change) {
-            this(partition, key, version, change, false);
-        }
-
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
             CommandMessages.ChangeVersion.Builder m = CommandMessages.ChangeVersion.newBuilder()

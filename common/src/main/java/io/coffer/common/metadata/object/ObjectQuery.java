@@ -100,10 +100,6 @@ public sealed interface ObjectQuery<R extends Reply> extends BucketGroupQuery<R>
             boolean attributes,
             @Nullable ByteBuffer resume)
             implements ObjectQuery<ObjectsPage> {
-        public ListObjects(PartitionRef partition, String prefix, String delimiter, String after, int limit) {
-            this(partition, prefix, delimiter, after, limit, false, null);
-        }
-
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
             QueryMessages.ListObjects.Builder m = envelope.getListObjectsBuilder()
@@ -147,17 +143,6 @@ public sealed interface ObjectQuery<R extends Reply> extends BucketGroupQuery<R>
             boolean attributes,
             @Nullable ByteBuffer resume)
             implements ObjectQuery<VersionsPage> {
-        /** Whole pages of what S3 lists. */
-        public ListVersions(
-                PartitionRef partition,
-                String prefix,
-                String delimiter,
-                String after,
-                @Nullable VersionSelector afterVersion,
-                int limit) {
-            this(partition, prefix, delimiter, after, afterVersion, limit, false, null);
-        }
-
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
             QueryMessages.ListVersions.Builder m = envelope.getListVersionsBuilder()

@@ -34,37 +34,6 @@ public record ObjectVersion(
         ObjectAttributes attributes,
         int pieces,
         Provenance provenance) {
-    /** A version that wasn't put together of others. */
-    public ObjectVersion(
-            String key,
-            VersionId version,
-            boolean nullVersion,
-            boolean latest,
-            boolean deleteMarker,
-            AccountId owner,
-            String etag,
-            long size,
-            long modifiedMillis,
-            int parts,
-            @Nullable StoredChecksum checksum,
-            ObjectAttributes attributes) {
-        this(
-                key,
-                version,
-                nullVersion,
-                latest,
-                deleteMarker,
-                owner,
-                etag,
-                size,
-                modifiedMillis,
-                parts,
-                checksum,
-                attributes,
-                0,
-                Provenance.NONE);
-    }
-
     public ObjectVersion withContent(int otherParts, @Nullable StoredChecksum otherChecksum) {
         return new ObjectVersion(
                 key,

@@ -18,10 +18,6 @@ import java.nio.ByteBuffer;
  */
 public record RunReplacement(ByteBuffer position, ByteBuffer fingerprint, ExtentSlice successor, boolean takesLocked) {
 
-    public RunReplacement(ByteBuffer position, ByteBuffer fingerprint, ExtentSlice successor) {
-        this(position, fingerprint, successor, false);
-    }
-
     public RunReplacement {
         position = position.asReadOnlyBuffer();
         fingerprint = fingerprint.asReadOnlyBuffer();

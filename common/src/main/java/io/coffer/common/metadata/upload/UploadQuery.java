@@ -29,16 +29,6 @@ public sealed interface UploadQuery<R extends Reply> extends BucketGroupQuery<R>
             int limit,
             @Nullable ByteBuffer resume)
             implements UploadQuery<UploadsPage> {
-        public ListUploads(
-                PartitionRef partition,
-                String prefix,
-                String delimiter,
-                String after,
-                @Nullable UploadId afterUpload,
-                int limit) {
-            this(partition, prefix, delimiter, after, afterUpload, limit, null);
-        }
-
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
             QueryMessages.ListUploads.Builder m = envelope.getListUploadsBuilder()

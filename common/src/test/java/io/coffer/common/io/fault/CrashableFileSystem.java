@@ -173,7 +173,7 @@ public final class CrashableFileSystem implements FileSystem {
         }
         FileNode file = new FileNode(machine.sectorBytes());
         DirectoryNode parent = directory(StoragePaths.parent(path));
-        changeNames(List.of(new NameChange.Entry(parent, StoragePaths.name(path), file)));
+        changeNames(List.of(new NameChange.Entry(parent, name(path), file)));
         return file;
     }
 
@@ -231,7 +231,7 @@ public final class CrashableFileSystem implements FileSystem {
 
     private void unlink(String path, Node node) throws IOException {
         DirectoryNode parent = directory(StoragePaths.parent(path));
-        changeNames(List.of(new NameChange.Entry(parent, StoragePaths.name(path), null)));
+        changeNames(List.of(new NameChange.Entry(parent, name(path), null)));
         release(node);
     }
 
@@ -275,8 +275,8 @@ public final class CrashableFileSystem implements FileSystem {
             }
             requireReplaceable(node, replaced, to);
             changeNames(List.of(
-                    new NameChange.Entry(directory(StoragePaths.parent(from)), StoragePaths.name(from), null),
-                    new NameChange.Entry(directory(StoragePaths.parent(to)), StoragePaths.name(to), node)));
+                    new NameChange.Entry(directory(StoragePaths.parent(from)), name(from), null),
+                    new NameChange.Entry(directory(StoragePaths.parent(to)), name(to), node)));
             release(replaced);
         }
     }
@@ -402,5 +402,10 @@ public final class CrashableFileSystem implements FileSystem {
             at = next;
         }
         return at;
+    }
+
+    /** The last component. */
+    private static String name(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
     }
 }

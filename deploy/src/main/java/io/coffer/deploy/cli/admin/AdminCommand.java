@@ -153,11 +153,6 @@ public final class AdminCommand implements Callable<Integer> {
         this(System.getenv(), new File("").getAbsoluteFile(), new File(HostDefaults.DIRECTORY));
     }
 
-    /** @param working the directory in which it runs */
-    AdminCommand(Map<String, String> environment, File working) {
-        this(environment, working, working);
-    }
-
     /** @param configuration the directory with the {@link HostDefaults} */
     public AdminCommand(Map<String, String> environment, File working, File configuration) {
         this.configuration = configuration;

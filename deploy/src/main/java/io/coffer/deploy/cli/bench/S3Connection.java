@@ -51,10 +51,6 @@ final class S3Connection implements Closeable {
         this.keepAlive = keepAlive;
     }
 
-    boolean keepAlive() {
-        return keepAlive;
-    }
-
     /**
      * One request and its response. A kept connection that the server has closed meanwhile is made again, once.
      *

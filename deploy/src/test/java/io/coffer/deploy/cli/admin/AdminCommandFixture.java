@@ -12,6 +12,7 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.admin.AdminService;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.sender.Identity;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -35,7 +36,8 @@ abstract class AdminCommandFixture {
 
     private final Authenticator authenticator = new Authenticator(
             AuthSettings.DEFAULT.withServices(List.of(AdminService.SIGNING_SERVICES.getFirst())),
-            key -> Optional.of(new Credential(key, Secret.of("the-secret"), ROOT, true)));
+            key -> Optional.of(new Credential(
+                    new Identity.Signed(ROOT, key), Secret.of("the-secret"), "", 0, Long.MAX_VALUE, null)));
     final List<String> requests = new ArrayList<>();
     final Map<String, String> answers = new HashMap<>();
     final StringWriter out = new StringWriter();
@@ -93,7 +95,7 @@ abstract class AdminCommandFixture {
     }
 
     int run(String... arguments) {
-        return new AdminCommand(environment, working.toFile())
+        return new AdminCommand(environment, working.toFile(), working.toFile())
                 .commandLine(arguments)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setOut(new PrintWriter(out))

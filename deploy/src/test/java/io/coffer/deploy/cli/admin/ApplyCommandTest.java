@@ -11,6 +11,7 @@ import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.declared.Plan;
 import io.coffer.deploy.declared.StateFile;
 import io.coffer.deploy.declared.Store;
+import io.coffer.deploy.single.AcceptedLosses;
 import io.coffer.deploy.single.CofferServer;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
@@ -66,7 +67,8 @@ final class ApplyCommandTest {
                 ConfigLoader.load(
                         ServerConfig.class,
                         new ConfigSource("c.yaml", yaml, Map.of("COFFER_DECLARED_STATE", declared), Set.of())),
-                ROOT);
+                ROOT,
+                AcceptedLosses.NONE);
     }
 
     @AfterAll
@@ -304,7 +306,7 @@ final class ApplyCommandTest {
         environment.put("COFFER_ADMIN", server.admin().toString());
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int code = new AdminCommand(environment, directory.toFile())
+        int code = new AdminCommand(environment, directory.toFile(), directory.toFile())
                 .commandLine(words)
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))

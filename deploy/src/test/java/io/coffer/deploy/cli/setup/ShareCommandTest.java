@@ -8,6 +8,7 @@ import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.share.ShareConfig;
+import io.coffer.deploy.single.AcceptedLosses;
 import io.coffer.deploy.single.CofferServer;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -58,7 +59,8 @@ final class ShareCommandTest {
         String secretKey = KEY.get("COFFER_SECRET_KEY");
         store = CofferServer.start(
                 ConfigLoader.load(ServerConfig.class, new ConfigSource("c.yaml", yaml, Map.of(), Set.of())),
-                Map.of("COFFER_ROOT_ACCESS_KEY", accessKey, "COFFER_ROOT_SECRET_KEY", secretKey));
+                Map.of("COFFER_ROOT_ACCESS_KEY", accessKey, "COFFER_ROOT_SECRET_KEY", secretKey),
+                AcceptedLosses.NONE);
         ShareConfig any = new ShareConfig(
                 store.s3().toString(),
                 "us-east-1",

@@ -21,11 +21,6 @@ public record Credential(
         long createdMillis,
         long expiresMillis,
         @Nullable Credential previous) {
-    /** A key of an account's root that has no end. */
-    public Credential(String accessKey, Secret secret, Account account, boolean enabled) {
-        this(new Identity.Signed(account, accessKey), secret, enabled ? "" : "is disabled", 0, Long.MAX_VALUE, null);
-    }
-
     public Account account() {
         return identity.account();
     }

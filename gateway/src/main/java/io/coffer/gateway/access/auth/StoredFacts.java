@@ -35,15 +35,6 @@ public final class StoredFacts implements ResourceFacts {
     private final KeyStore keys;
     private final SwitchSource switches;
 
-    public StoredFacts(
-            MetadataService metadata,
-            BucketDocuments documents,
-            AccountBlocks blocks,
-            KeyStore keys,
-            SwitchSource switches) {
-        this(metadata, new ObjectLookup(metadata), documents, blocks, keys, switches);
-    }
-
     /** @param lookup that of the requests, which also finds the versions of an adopted store */
     public StoredFacts(
             MetadataService metadata,

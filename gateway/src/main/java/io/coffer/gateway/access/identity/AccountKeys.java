@@ -48,12 +48,11 @@ public final class AccountKeys {
         return metadata.query(new AccountQuery.ListAccessKeys(account)).keys();
     }
 
-    /** ACCOUNT_EXISTS when the name is taken. */
-    public Account createAccount(String name, String email) throws RefusedException, RequestException {
-        return createAccount(name, email, "");
-    }
-
-    /** @param tenant empty for none */
+    /**
+     * Refuses with ACCOUNT_EXISTS when the name is taken.
+     *
+     * @param tenant empty for none
+     */
     public Account createAccount(String name, String email, String tenant) throws RefusedException, RequestException {
         for (int attempt = 1; ; attempt++) {
             AccountId id = new AccountId(texts.text("0123456789", ACCOUNT_ID_DIGITS));

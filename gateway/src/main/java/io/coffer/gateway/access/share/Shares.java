@@ -4,7 +4,6 @@ import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.unit.MemoryBudget;
 import io.coffer.gateway.core.http.BodyTransfer;
-import io.coffer.gateway.core.http.HttpLimits;
 import java.time.Duration;
 
 /**
@@ -81,11 +80,6 @@ public record Shares(
     private static final long HEAP_FOR_TWO_HASHES = 384L << 20;
 
     private static final int WINDOWS_PART_OF_HEAP = 16;
-
-    /** For the default number of connections, and without tenants of visitors. */
-    public static Shares standard() {
-        return of(HttpLimits.DEFAULT.maxConnections(), _ -> "");
-    }
 
     public static Shares of(int connections, RequestPlaces.Owners owners) {
         long heap = Runtime.getRuntime().maxMemory();

@@ -20,7 +20,6 @@ import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.response.S3Response;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +41,6 @@ final class S3Call implements DelegatingExchange {
 
     private @Nullable RequestHead head;
     private @Nullable ResponseHead answer;
-    private ByteBuffer document = ByteBuffer.allocate(0);
     private @Nullable Request authorized;
 
     /** Takes the bytes of an object. */
@@ -186,10 +184,6 @@ final class S3Call implements DelegatingExchange {
                 Objects.toString(Objects.requireNonNull(answer).headers().first("ETag"), ""));
     }
 
-    String text() {
-        return StandardCharsets.UTF_8.decode(document.duplicate()).toString();
-    }
-
     @Override
     public Exchange exchange() {
         return call.exchange;
@@ -212,7 +206,6 @@ final class S3Call implements DelegatingExchange {
 
     @Override
     public void respond(ResponseHead given, ByteBuffer bytes) throws IOException {
-        document = bytes.duplicate();
         if (isForClient(given)) {
             exchange().respond(call.answer(given.status(), given.headers()), bytes);
         }

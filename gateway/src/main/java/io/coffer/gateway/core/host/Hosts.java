@@ -25,11 +25,6 @@ public final class Hosts {
         this.known = new Known(first, HostNames.of(first, domains));
     }
 
-    /** Those of a cluster whose switches are never set. */
-    public static Hosts ofDomains(List<String> domains) {
-        return new Hosts(SwitchSource.of(() -> Switches.DEFAULT), domains);
-    }
-
     /** The names as they were seen last. It never waits, and returns the same instance until something changes. */
     @SuppressWarnings("ReferenceEquality") // Switches are the same instance until they change.
     public HostNames names() {

@@ -3,7 +3,6 @@ package io.coffer.gateway.core.switches;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.core.error.RequestException;
-import java.util.function.Supplier;
 
 /** Tells the switches of a cluster, an account or a bucket, as they were at most two seconds ago. Each answer is the same instance until something changes. */
 public interface SwitchSource {
@@ -23,29 +22,4 @@ public interface SwitchSource {
 
     /** Takes note that an account has another tenant. */
     default void accountMoved() throws RequestException {}
-
-    /** A source for which all levels are alike. */
-    static SwitchSource of(Supplier<Switches> switches) {
-        return new SwitchSource() {
-            @Override
-            public Switches ofCluster() {
-                return switches.get();
-            }
-
-            @Override
-            public Switches ofAccount(AccountId account) {
-                return switches.get();
-            }
-
-            @Override
-            public Switches ofBucket(Bucket bucket) {
-                return switches.get();
-            }
-
-            @Override
-            public Switches lastOfCluster() {
-                return switches.get();
-            }
-        };
-    }
 }

@@ -17,10 +17,6 @@ public record VerifyScope(
         String prefix,
         boolean quick,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean readTiers) {
-    public VerifyScope(String bucket, String prefix, boolean quick) {
-        this(bucket, prefix, quick, null);
-    }
-
     public boolean readsTiers() {
         return Objects.requireNonNullElse(readTiers, false);
     }

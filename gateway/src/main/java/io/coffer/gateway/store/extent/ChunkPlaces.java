@@ -25,11 +25,6 @@ public record ChunkPlaces(
         MetricSet metrics,
         RemoteExtents tiers)
         implements Measured {
-    public ChunkPlaces(
-            ClusterMapCache maps, ChunkStores stores, MemberHealth health, RepairRequests repairs, String location) {
-        this(maps, stores, health, repairs, location, new MetricSet(), RemoteExtents.NONE);
-    }
-
     ChunkStore store(Member.Location place) throws ChunkException {
         return stores.of(place.node())
                 .orElseThrow(() -> new ChunkException(ChunkError.UNAVAILABLE, "unknown node " + place.node()));

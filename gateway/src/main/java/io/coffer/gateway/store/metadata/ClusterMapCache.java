@@ -29,10 +29,6 @@ public final class ClusterMapCache {
     /** The number of the newest fetch that succeeded; under the lock. */
     private long done;
 
-    public ClusterMapCache(MetadataService metadata, InstantSource clock) {
-        this(metadata, clock, () -> ClusterMap.EMPTY);
-    }
-
     /** @param pushed the newest map that was pushed here; {@link ClusterMap#EMPTY} while there is none */
     public ClusterMapCache(MetadataService metadata, InstantSource clock, Supplier<ClusterMap> pushed) {
         this.metadata = metadata;

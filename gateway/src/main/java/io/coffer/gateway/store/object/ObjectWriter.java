@@ -90,19 +90,6 @@ public final class ObjectWriter {
         places.metrics().include(compressor);
     }
 
-    /** Stores a body that is neither compressed nor encrypted. */
-    public StoredBody write(Bucket bucket, String key, ObjectBody body, Consumer<ByteBuffer> digests)
-            throws RequestException, IOException {
-        return write(bucket, key, body, digests, null);
-    }
-
-    /** Stores a body that isn't compressed. */
-    public StoredBody write(
-            Bucket bucket, String key, ObjectBody body, Consumer<ByteBuffer> digests, @Nullable BodySealer sealer)
-            throws RequestException, IOException {
-        return write(bucket, key, body, digests, sealer, false);
-    }
-
     /**
      * Reads the body to its verified end and stores it.
      *

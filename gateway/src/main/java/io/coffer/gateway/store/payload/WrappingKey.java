@@ -24,11 +24,6 @@ public final class WrappingKey {
         this.context = context.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Returns an encryptor for a new body, for a key that is never replaced. */
-    public BodySealer sealer(SecureRandom random) {
-        return sealer(random, null);
-    }
-
     /**
      * Returns an encryptor for a new body.
      *

@@ -36,7 +36,15 @@ public final class AuthFixture {
         private final Map<String, Credential> credentials = new HashMap<>();
 
         public Keys add(String accessKey, String secret, Account account, boolean enabled) {
-            credentials.put(accessKey, new Credential(accessKey, Secret.of(secret), account, enabled));
+            credentials.put(
+                    accessKey,
+                    new Credential(
+                            new Identity.Signed(account, accessKey),
+                            Secret.of(secret),
+                            enabled ? "" : "is disabled",
+                            0,
+                            Long.MAX_VALUE,
+                            null));
             return this;
         }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.PublicAccessBlock;
@@ -14,7 +15,7 @@ import io.coffer.gateway.access.request.Permit;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
-import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ClientInfo;
@@ -30,7 +31,7 @@ final class AuthorizerTest {
     private static final Identity OWNER = new Identity.Signed(AuthFixture.ACCOUNT, "A");
     private static final Identity OTHER = new Identity.Signed(
             new Account(new AccountId("000000000001"), "e".repeat(64), "other", "", true, true, 0), "B");
-    private static final Bucket BUCKET = new Bucket(
+    private static final Bucket BUCKET = TestValues.bucket(
             new BucketId(1),
             "bucket",
             AuthFixture.ACCOUNT.id(),
@@ -44,7 +45,7 @@ final class AuthorizerTest {
     private static final Target KEY = new Target.ObjectTarget("bucket", "key");
 
     private final FakeResources resources = new FakeResources();
-    private final Authorizer authorizer = new Authorizer(resources, Shares.standard());
+    private final Authorizer authorizer = new Authorizer(resources, TestShares.standard());
 
     private static Request by(Identity identity, QueryParameters query) {
         return AuthFixture.sentBy(

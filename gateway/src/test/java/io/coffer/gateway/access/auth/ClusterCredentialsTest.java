@@ -17,7 +17,7 @@ import io.coffer.gateway.access.identity.Entities;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.share.FullQueues;
 import io.coffer.gateway.access.share.Party;
-import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.TestSwitches;
@@ -100,7 +100,7 @@ final class ClusterCredentialsTest {
     void onlyLongPoliciesAreParsedInATurnOfTheirAccount() throws Exception {
         group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.IDENTITIES));
         Identities identities = Identities.of(
-                metadata(), credentials, sealer, TestSwitches.of(), clock(), new SecureRandom(), Shares.standard());
+                metadata(), credentials, sealer, TestSwitches.of(), clock(), new SecureRandom(), TestShares.standard());
         String policy = "{\"Statement\":{\"Effect\":\"Allow\",\"Action\":\"*\",\"Resource\":\"arn:aws:s3:::%s\"}}"
                 .formatted("b".repeat(18_000));
         Entities entities = identities.entities();

@@ -2,6 +2,7 @@ package io.coffer.gateway.access.auth;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.AccessControlList;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.PublicAccessBlock;
@@ -53,7 +54,7 @@ public final class FakeResources implements ResourceFacts {
 
     public ObjectVersion put(
             String key, long version, AccountId owner, @Nullable AccessControlList acl, Map<String, String> tags) {
-        ObjectVersion put = new ObjectVersion(
+        ObjectVersion put = TestValues.objectVersion(
                 key,
                 new VersionId(version),
                 true,

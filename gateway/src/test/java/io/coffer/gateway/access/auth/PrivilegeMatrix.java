@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.AccessControlList;
 import io.coffer.common.metadata.bucket.AccessControlList.Grant;
@@ -18,7 +19,7 @@ import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
-import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.acl.AclMode;
@@ -171,7 +172,7 @@ public final class PrivilegeMatrix {
             resources.policyOf("bucket", policy(rules, versionId != null));
             for (AclMode mode : modes) {
                 resources.switches = Switches.of(Layer.EMPTY.with(Switch.ACL_MODE, mode));
-                Authorizer authorizer = new Authorizer(resources, Shares.standard());
+                Authorizer authorizer = new Authorizer(resources, TestShares.standard());
                 for (ObjectOwnership ownership : ObjectOwnership.values()) {
                     for (Block block : Block.values()) {
                         resources.accountBlock = block(block, true);
@@ -213,7 +214,7 @@ public final class PrivilegeMatrix {
     private record Granted(Who writer, String place, Circle circle, Permission permission) {}
 
     private static Bucket bucket(Setting setting) {
-        return new Bucket(
+        return TestValues.bucket(
                 new BucketId(1),
                 "bucket",
                 Who.OWNER.account().id(),
@@ -352,7 +353,7 @@ public final class PrivilegeMatrix {
 
     /** An operation without a bucket is allowed to every account, and to no other sender. */
     public static void checkService(OperationSpec spec) throws RequestException {
-        Authorizer authorizer = new Authorizer(new FakeResources(), Shares.standard());
+        Authorizer authorizer = new Authorizer(new FakeResources(), TestShares.standard());
         for (Who who : Who.values()) {
             AccessQuestion request =
                     new AccessQuestion(REQUESTS.get(who), spec.actions(), new Target.Service(), null, null);

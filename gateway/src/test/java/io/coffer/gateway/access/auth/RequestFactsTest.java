@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.AccessControlList;
 import io.coffer.common.metadata.bucket.AccessControlList.Grant;
@@ -21,7 +22,7 @@ import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Permit;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Target;
-import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ClientInfo;
@@ -49,7 +50,7 @@ final class RequestFactsTest {
     private static final long NOW = 1_767_225_600_000L + 3_600_000;
     private static final Account FRIEND =
             new Account(new AccountId("000000000002"), "2".repeat(64), "friend", "", false, true, 0);
-    private static final Bucket BUCKET = new Bucket(
+    private static final Bucket BUCKET = TestValues.bucket(
             new BucketId(1),
             "bucket",
             new AccountId("000000000001"),
@@ -61,7 +62,7 @@ final class RequestFactsTest {
             BucketSettings.UNSET.with(new BucketSetting.OwnershipControls(ObjectOwnership.OBJECT_WRITER)));
 
     private final FakeResources resources = new FakeResources();
-    private final Authorizer authorizer = new Authorizer(resources, Shares.standard());
+    private final Authorizer authorizer = new Authorizer(resources, TestShares.standard());
 
     private static QueryParameters query(String text) {
         List<QueryParameters.Parameter> parameters = new ArrayList<>();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.AccessControlList;
 import io.coffer.common.metadata.bucket.AccessControlList.Grantee;
@@ -19,7 +20,7 @@ import io.coffer.gateway.access.request.Permit;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
-import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.error.RequestException;
@@ -52,7 +53,7 @@ public final class UserPrivilegeMatrix {
     private final List<Need> needs;
     private final Target target;
     private final FakeResources resources = new FakeResources();
-    private final Authorizer authorizer = new Authorizer(resources, Shares.standard());
+    private final Authorizer authorizer = new Authorizer(resources, TestShares.standard());
     private int cells;
 
     private enum Kind {
@@ -174,7 +175,7 @@ public final class UserPrivilegeMatrix {
         ObjectOwnership ownership = setting.lists == Lists.DO_NOT_COUNT
                 ? ObjectOwnership.BUCKET_OWNER_ENFORCED
                 : ObjectOwnership.OBJECT_WRITER;
-        Bucket bucket = new Bucket(
+        Bucket bucket = TestValues.bucket(
                 new BucketId(1),
                 "bucket",
                 OWNER.id(),

@@ -20,7 +20,7 @@ import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.request.Request;
-import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ClientInfo;
@@ -84,7 +84,7 @@ abstract class IdentityFixture {
                 limits,
                 clock,
                 new SecureRandom(),
-                Shares.standard());
+                TestShares.standard());
     }
 
     User user(Account account, String name, String... builtIn) throws RequestException {

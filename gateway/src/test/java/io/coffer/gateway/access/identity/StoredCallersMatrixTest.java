@@ -17,7 +17,7 @@ import io.coffer.gateway.access.meter.TestMetering;
 import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.RequestIds;
-import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.api.s3.S3Service;
 import io.coffer.gateway.api.s3.S3Settings;
@@ -35,6 +35,7 @@ import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectLookup;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -148,11 +149,12 @@ final class StoredCallersMatrixTest extends IdentityFixture {
         Authorizer access = new Authorizer(
                 new StoredFacts(
                         metadata,
+                        new ObjectLookup(metadata),
                         documents,
                         new AccountBlocks(metadata, clock),
                         new KeyStore(metadata, RootKeys.NONE, "us-east-1", clock, new SecureRandom()),
                         TestSwitches.of()),
-                Shares.standard());
+                TestShares.standard());
         // A form is signed in its body, and then decided about as PutObject is.
         List<Stand> operations = CatalogFixture.CATALOG.operations().stream()
                 .filter(operation -> !operation.spec().name().equals("PostObject"))
@@ -170,7 +172,7 @@ final class StoredCallersMatrixTest extends IdentityFixture {
                         answered -> {},
                         AuditLog.NONE,
                         AccessLog.NONE,
-                        Shares.standard(),
+                        TestShares.standard(),
                         new TestMetering().build(),
                         UnaryOperator.identity()),
                 operations);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.gateway.core.error.RequestError;
@@ -18,7 +19,7 @@ final class RequestPlacesTest {
 
     /** The number of places that the visitors of this owner get. */
     private int fill(String owner) {
-        Bucket bucket = new Bucket(
+        Bucket bucket = TestValues.bucket(
                 new BucketId(1),
                 "site",
                 new AccountId(owner),

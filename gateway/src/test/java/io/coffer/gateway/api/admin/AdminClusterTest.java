@@ -2,7 +2,6 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.GroupLoad;
@@ -17,6 +16,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.HeldOrphans;
@@ -103,7 +103,8 @@ final class AdminClusterTest extends AdminFixture {
                         List.of(new Node(node(1), "site/rack/node", "")),
                         List.of(new Disk(disk(1), node(1), "/a", Disk.State.HEALTHY, 100, 50)),
                         List.of()));
-        diskStatuses.add(new DiskStatus(disk(1), "/a", Disk.State.READ_ONLY, 100, 2, 90, 1, "full: 2 bytes are free"));
+        diskStatuses.add(
+                TestValues.diskStatus(disk(1), "/a", Disk.State.READ_ONLY, 100, 2, 90, 1, "full: 2 bytes are free"));
 
         JsonNode status = ok("GET", "/v1/status", "");
         assertThat(status.get("readOnlyDisks").asInt()).isEqualTo(1);
@@ -142,8 +143,9 @@ final class AdminClusterTest extends AdminFixture {
                                 new Disk(replaced, node(1), "/c", Disk.State.FAILED, 100, 0),
                                 new Disk(disk(4), node(1), "/c", Disk.State.HEALTHY, 100, 50)),
                         List.of()));
-        diskStatuses.add(new DiskStatus(full, "/a", Disk.State.READ_ONLY, 100, 0, 90, 1, "full: 0 bytes are free"));
-        diskStatuses.add(new DiskStatus(disk(4), "/c", Disk.State.HEALTHY, 100, 50, 0, 1, ""));
+        diskStatuses.add(
+                TestValues.diskStatus(full, "/a", Disk.State.READ_ONLY, 100, 0, 90, 1, "full: 0 bytes are free"));
+        diskStatuses.add(TestValues.diskStatus(disk(4), "/c", Disk.State.HEALTHY, 100, 50, 0, 1, ""));
 
         JsonNode troubled = ok("GET", "/v1/status", "").get("troubledDisks");
         assertThat(troubled).hasSize(3);

@@ -15,6 +15,8 @@ import io.coffer.gateway.core.host.HostMatch;
 import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.http.HostCertificate;
 import io.coffer.gateway.core.http.TestCertificate;
+import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.core.switches.TestSwitches;
 import io.coffer.gateway.feature.domain.DomainWatch;
 import io.coffer.gateway.feature.domain.Domains;
 import java.io.IOException;
@@ -65,7 +67,12 @@ final class AdminDomainsTest extends AdminFixture {
     }
 
     private DomainWatch otherGateway(String... ownDomains) {
-        return new Domains(metadata, sealer.sealer(), Hosts.ofDomains(List.of(ownDomains)), clock).watch();
+        return new Domains(
+                        metadata,
+                        sealer.sealer(),
+                        new Hosts(TestSwitches.supplied(() -> Switches.DEFAULT), List.of(ownDomains)),
+                        clock)
+                .watch();
     }
 
     @Test

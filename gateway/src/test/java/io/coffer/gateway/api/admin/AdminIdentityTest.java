@@ -60,7 +60,7 @@ final class AdminIdentityTest extends TenantsFixture {
     @Test
     void listsThatCameWholeStillDoAndNoRouteReadsAllAccounts() throws Exception {
         for (int i = 0; i < 1001; i++) {
-            accounts.createKey(accounts.createAccount("many-" + i, "").id(), "");
+            accounts.createKey(accounts.createAccount("many-" + i, "", "").id(), "");
         }
         user("lab", "ann", "none");
         group.forgetCalls();

@@ -2,7 +2,6 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
@@ -10,6 +9,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.gateway.api.s3.FakeExchange;
 import java.util.ArrayList;
@@ -190,9 +190,9 @@ final class AdminProtectionTest extends AdminFixture {
         assertThat(ok("GET", plan, "").get("rebuildSeconds").asLong()).isEqualTo(Math.ceilDiv(4L << 40, 100 << 20));
 
         RepairReport report = RepairReport.fromMessage(new RepairReport(0, 0, List.of(), false, 8 << 20).toMessage());
-        diskStatuses.add(
-                new DiskStatus(new DiskId(new UUID(1, 1)), "/d", Disk.State.HEALTHY, 1L << 40, 1L << 40, 0, 1, "")
-                        .withRepair(report));
+        diskStatuses.add(TestValues.diskStatus(
+                        new DiskId(new UUID(1, 1)), "/d", Disk.State.HEALTHY, 1L << 40, 1L << 40, 0, 1, "")
+                .withRepair(report));
         assertThat(ok("GET", plan, "").get("rebuildSeconds").asLong()).isEqualTo((4L << 40) / (8 << 20));
     }
 }

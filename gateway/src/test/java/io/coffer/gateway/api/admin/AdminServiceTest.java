@@ -10,6 +10,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.account.AccountQuery;
@@ -254,7 +255,7 @@ final class AdminServiceTest extends AdminFixture {
 
     private static Bucket ofTwoPartitions(String name) {
         long id = name.charAt(0);
-        return new Bucket(
+        return TestValues.bucket(
                 new BucketId(id),
                 name,
                 ROOT,
@@ -348,7 +349,7 @@ final class AdminServiceTest extends AdminFixture {
         assertThat(storedKey("ROOT").enabled()).isTrue();
         accounts.ensureRootKey(ROOT, "ROOT", "another");
         assertThat(sealer.open("ROOT", storedKey("ROOT").sealedSecret())).isEqualTo(Secret.of("another"));
-        AccountId other = accounts.createAccount("other", "").id();
+        AccountId other = accounts.createAccount("other", "", "").id();
         assertThatThrownBy(() -> accounts.ensureRootKey(other, "ROOT", "x")).isInstanceOf(RefusedException.class);
     }
 

@@ -18,6 +18,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.HeldOrphans;
@@ -140,7 +141,7 @@ final class AlarmsTest extends AdminFixture {
     }
 
     private static DiskStatus status(int index, Disk.State state, String reason) {
-        return new DiskStatus(disk(index), "/mnt/" + index, state, 1000, 900, 0, 1, reason);
+        return TestValues.diskStatus(disk(index), "/mnt/" + index, state, 1000, 900, 0, 1, reason);
     }
 
     @Test

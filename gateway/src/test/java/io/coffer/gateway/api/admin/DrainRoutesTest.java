@@ -2,7 +2,6 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
@@ -18,6 +17,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.NodeCommand;
@@ -69,7 +69,7 @@ final class DrainRoutesTest extends AdminFixture {
         for (int i = 0; i < bytes.length; i++) {
             members.put(new VolumeId(i + 1), new MemberBytes(bytes[i], bytes[i]));
         }
-        diskStatuses.add(new DiskStatus(
+        diskStatuses.add(TestValues.diskStatus(
                         disk(disk),
                         "/mnt/" + disk,
                         Disk.State.HEALTHY,

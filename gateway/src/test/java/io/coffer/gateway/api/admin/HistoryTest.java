@@ -3,6 +3,7 @@ package io.coffer.gateway.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
@@ -48,7 +49,8 @@ final class HistoryTest extends AdminFixture {
         if (group.version(GroupId.SYSTEM) < KnownVersions.RELEASE_0_3) {
             group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         }
-        return new History(metadata, new ClusterMapCache(metadata, clock), clock, new SecureRandom());
+        return new History(
+                metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), clock, new SecureRandom());
     }
 
     private static void serve(History gateway, int requests, int status, long millis) {

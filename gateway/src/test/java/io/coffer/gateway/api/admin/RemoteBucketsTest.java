@@ -30,8 +30,8 @@ final class RemoteBucketsTest extends AdminFixture {
 
     @BeforeEach
     void shareARemote() throws Exception {
-        one = accounts.createAccount("one", "").id();
-        other = accounts.createAccount("other", "").id();
+        one = accounts.createAccount("one", "", "").id();
+        other = accounts.createAccount("other", "", "").id();
         group.given().bucket("ones", one);
         group.given().bucket("others", other);
         raiseTo(KnownVersions.RELEASE_0_3);

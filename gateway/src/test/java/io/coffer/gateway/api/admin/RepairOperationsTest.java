@@ -2,7 +2,6 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
@@ -16,6 +15,7 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
@@ -36,7 +36,7 @@ class RepairOperationsTest extends AdminFixture {
     void redundancyIsNotWholeWhileADamagedChunkWaits() {
         group.given().node(new Node(new NodeId(new UUID(7, 7)), "site/rack/host", ""));
         assertThat(ok("GET", "/v1/status", "").get("redundancy").asString()).isEqualTo("WHOLE");
-        diskStatuses.add(new DiskStatus(new DiskId(new UUID(7, 8)), "/d", Disk.State.HEALTHY, 1, 1, 0, 0, "")
+        diskStatuses.add(TestValues.diskStatus(new DiskId(new UUID(7, 8)), "/d", Disk.State.HEALTHY, 1, 1, 0, 0, "")
                 .withRepair(new RepairReport(0, 1, List.of())));
         assertThat(ok("GET", "/v1/status", "").get("redundancy").asString()).isEqualTo("DEGRADED");
     }
@@ -45,7 +45,7 @@ class RepairOperationsTest extends AdminFixture {
     void redundancyIsNotWholeWhileADataserverCountsItsDamagedChunks() {
         group.given().node(new Node(new NodeId(new UUID(7, 7)), "site/rack/host", ""));
         RepairReport counting = RepairReport.fromMessage(new RepairReport(0, 0, List.of(), true, 0).toMessage());
-        diskStatuses.add(new DiskStatus(new DiskId(new UUID(7, 8)), "/d", Disk.State.HEALTHY, 1, 1, 0, 0, "")
+        diskStatuses.add(TestValues.diskStatus(new DiskId(new UUID(7, 8)), "/d", Disk.State.HEALTHY, 1, 1, 0, 0, "")
                 .withRepair(counting));
         assertThat(ok("GET", "/v1/status", "").get("redundancy").asString()).isEqualTo("DEGRADED");
         assertThat(ok("GET", "/v1/repair", "").get("repair").asString()).isEqualTo("RUNNING");

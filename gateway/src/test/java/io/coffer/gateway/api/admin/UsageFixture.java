@@ -2,6 +2,7 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.RefusedException;
@@ -30,8 +31,8 @@ abstract class UsageFixture extends TenantsFixture {
     final MetadataService impatient = new MetadataService(group, clock, () -> random, Duration.ZERO);
 
     final TrafficRecorder recorder = recorder(clock);
-    final StorageSampler sampler =
-            new StorageSampler(metadata, new ClusterMapCache(metadata, clock), "replica-3", clock);
+    final StorageSampler sampler = new StorageSampler(
+            metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), "replica-3", clock);
 
     void upgrade() throws RequestException {
         group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));

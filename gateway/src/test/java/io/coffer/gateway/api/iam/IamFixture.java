@@ -25,7 +25,7 @@ import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.identity.Sessions;
 import io.coffer.gateway.access.request.RequestIds;
-import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.api.iam.query.QueryApi;
 import io.coffer.gateway.api.iam.query.QueryClient;
 import io.coffer.gateway.api.iam.query.QueryClient.Key;
@@ -40,6 +40,7 @@ import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectLookup;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -83,9 +84,11 @@ abstract class IamFixture {
                 new MetadataService(group, clock, ThreadLocalRandom::current, Duration.ofMillis(100));
         SecretSealer sealer = new SecretSealer(new Sealer(new byte[32], random));
         credentials = new ClusterCredentials(metadata, sealer, clock);
-        identities = Identities.of(metadata, credentials, sealer, TestSwitches.of(), clock, random, Shares.standard());
+        identities =
+                Identities.of(metadata, credentials, sealer, TestSwitches.of(), clock, random, TestShares.standard());
         ResourceFacts facts = new StoredFacts(
                 metadata,
+                new ObjectLookup(metadata),
                 new BucketDocuments(metadata, new BucketCache(metadata, clock)),
                 new AccountBlocks(metadata, clock),
                 new KeyStore(metadata, RootKeys.NONE, "us-east-1", clock, random),

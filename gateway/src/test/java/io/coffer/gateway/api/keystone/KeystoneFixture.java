@@ -17,7 +17,7 @@ import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Entities;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.request.RequestIds;
-import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.error.RequestException;
@@ -70,7 +70,7 @@ final class KeystoneFixture implements AutoCloseable {
                 limits,
                 clock,
                 random,
-                Shares.standard());
+                TestShares.standard());
         this.handler = new KeystoneService(
                         new RequestIds(clock, ThreadLocalRandom::current), identities, (_, _) -> "", events::add, clock)
                 .before(passedOn::add);

@@ -3,6 +3,7 @@ package io.coffer.gateway.api.minio;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
@@ -22,7 +23,7 @@ import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.RequestIds;
-import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.error.RequestException;
@@ -89,9 +90,9 @@ final class MinioFixture implements AutoCloseable {
                 TestSwitches.of(),
                 clock,
                 RANDOM,
-                Shares.standard());
-        Protections protections =
-                new Protections(service, new ClusterMapCache(service, clock), "replica-3", Duration.ZERO);
+                TestShares.standard());
+        Protections protections = new Protections(
+                service, new ClusterMapCache(service, clock, () -> ClusterMap.EMPTY), "replica-3", Duration.ZERO);
         BucketService buckets = new BucketService(service, new BucketCache(service, clock));
         this.info = new ServerInfo(service, buckets, protections, "1.2.3", clock);
         this.quotas = new Quotas(service, buckets);

@@ -7,6 +7,8 @@ import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.http.ExchangeHandler;
 import io.coffer.gateway.core.http.FrontEnd;
 import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.core.switches.TestSwitches;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +27,7 @@ final class MinioRequestsTest {
     private final MinioRequests minio = new MinioRequests(
             exchange -> reachedAdmin.add(exchange.head().target()),
             _ -> false,
-            Hosts.ofDomains(List.of("s3.example.com")),
+            new Hosts(TestSwitches.supplied(() -> Switches.DEFAULT), List.of("s3.example.com")),
             () -> notReady);
     private final ExchangeHandler requests = FrontEnd.firstOf(
                     FrontEnd.under(MinioRequests.HEALTH_PREFIX, minio::answerHealth),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Versioning;
@@ -20,6 +21,7 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.core.audit.AuditEvent;
@@ -29,8 +31,8 @@ import io.coffer.gateway.core.http.Header;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.switches.SigV2;
-import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.core.switches.TestSwitches;
 import io.coffer.gateway.feature.accesslog.AccessLog;
 import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.BucketDocuments;
@@ -75,7 +77,7 @@ final class PipelineFixture implements AutoCloseable {
     /** Makes a bucket, in the place of any other of that name. */
     void putBucket(String name, long id, AccountId owner) {
         group.given()
-                .unopenedBucket(new Bucket(
+                .unopenedBucket(TestValues.bucket(
                         new BucketId(id),
                         name,
                         owner,
@@ -127,10 +129,10 @@ final class PipelineFixture implements AutoCloseable {
                 new S3Service.Parts(
                         new RequestIds(clock, () -> random),
                         authenticator(),
-                        new Authorizer(resources, Shares.standard()),
+                        new Authorizer(resources, TestShares.standard()),
                         new BucketCache(metadata, clock),
                         new BucketDocuments(metadata, new BucketCache(metadata, clock)),
-                        SwitchSource.of(() -> switches),
+                        TestSwitches.supplied(() -> switches),
                         observed::add,
                         audited::add,
                         AccessLog.NONE,
@@ -151,7 +153,9 @@ final class PipelineFixture implements AutoCloseable {
     /** Parses a request line and headers for signing, in the same way as the pipeline. */
     static Request toSign(String method, String target, Headers headers) {
         try {
-            return new RequestParser(Hosts.ofDomains(List.of("s3.example.com"))).parse(method, target, headers);
+            return new RequestParser(
+                            new Hosts(TestSwitches.supplied(() -> Switches.DEFAULT), List.of("s3.example.com")))
+                    .parse(method, target, headers);
         } catch (RequestException e) {
             throw new AssertionError(target, e);
         }

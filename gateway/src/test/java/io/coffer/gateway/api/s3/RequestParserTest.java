@@ -14,6 +14,8 @@ import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.core.switches.TestSwitches;
 import io.coffer.gateway.store.payload.PayloadCheck;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class RequestParserTest {
-    private final RequestParser parser = new RequestParser(Hosts.ofDomains(List.of("example.com", "S3.Example.com")));
+    private final RequestParser parser = new RequestParser(
+            new Hosts(TestSwitches.supplied(() -> Switches.DEFAULT), List.of("example.com", "S3.Example.com")));
 
     private Request parse(String host, String target) throws RequestException {
         return parser.parse("GET", target, Headers.of("Host", host));

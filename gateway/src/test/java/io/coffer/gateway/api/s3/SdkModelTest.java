@@ -6,6 +6,7 @@ import io.coffer.gateway.CatalogFixture;
 import io.coffer.gateway.MemoryGateways;
 import io.coffer.gateway.OperationCatalog;
 import io.coffer.gateway.SdkDecisions;
+import io.coffer.gateway.UnofferedOperation;
 import io.coffer.gateway.api.s3.SdkOperation.Option;
 import io.coffer.gateway.core.header.HttpDate;
 import io.coffer.gateway.core.http.Header;
@@ -99,7 +100,7 @@ final class SdkModelTest {
     @Test
     void theCatalogueHasTheOperationsOfTheSdk() {
         List<String> listed = new ArrayList<>(OFFERED);
-        OperationCatalog.unoffered().forEach(one -> listed.add(one.name()));
+        UnofferedOperation.all().forEach(one -> listed.add(one.name()));
         listed.remove("PostObject"); // Only browsers send it.
         assertThat(all()).extracting(SdkOperation::name).containsExactlyInAnyOrderElementsOf(listed);
     }

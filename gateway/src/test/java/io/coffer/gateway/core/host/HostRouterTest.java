@@ -8,8 +8,8 @@ import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.http.ExchangeHandler;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.switches.Layer;
-import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.core.switches.TestSwitches;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ final class HostRouterTest {
             website.hosts={bucket}.web.{domain}
             """));
     private final HostRouter router = new HostRouter(
-            new Hosts(SwitchSource.of(() -> switches), List.of("example.com")),
+            new Hosts(TestSwitches.supplied(() -> switches), List.of("example.com")),
             () -> Map.of(
                     "www.example.org", new HostMatch(WEBSITE, "own", null, null),
                     "photos.example.com", new HostMatch(DELIVERY, "thief", null, null)),

@@ -7,6 +7,7 @@ import io.coffer.common.lifecycle.LifecycleFilter;
 import io.coffer.common.lifecycle.LifecycleRule;
 import io.coffer.common.lifecycle.LifecycleRule.Expiration;
 import io.coffer.common.lifecycle.LifecycleRule.Noncurrent;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.gateway.core.error.RequestException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +60,7 @@ final class LifecycleConfigurationTest {
                                 + "<Expiration><Date>2030-01-01T00:00:00Z</Date></Expiration><NoncurrentVersionExpiration>"
                                 + "<NewerNoncurrentVersions>5</NewerNoncurrentVersions><NoncurrentDays>30</NoncurrentDays>"
                                 + "</NoncurrentVersionExpiration>"))
-                .isEqualTo(new LifecycleRule(
+                .isEqualTo(TestValues.lifecycleRule(
                         " x ",
                         false,
                         false,
@@ -71,7 +72,7 @@ final class LifecycleConfigurationTest {
         assertThat(one(OLD_HEAD + "<Expiration><ExpiredObjectDeleteMarker>true</ExpiredObjectDeleteMarker></Expiration>"
                         + "<AbortIncompleteMultipartUpload><DaysAfterInitiation>3</DaysAfterInitiation>"
                         + "</AbortIncompleteMultipartUpload>"))
-                .isEqualTo(new LifecycleRule(
+                .isEqualTo(TestValues.lifecycleRule(
                         "r", true, true, LifecycleFilter.ofPrefix("p"), new Expiration.LoneMarker(true), null, 3));
     }
 

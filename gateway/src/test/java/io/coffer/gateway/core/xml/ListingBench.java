@@ -3,6 +3,7 @@ package io.coffer.gateway.core.xml;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Reply.Entry;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import java.nio.ByteBuffer;
@@ -30,7 +31,7 @@ public class ListingBench {
 
     public ListingBench() {
         for (int i = 0; i < 1000; i++) {
-            entries.add(new Entry.Item<>(new ObjectVersion(
+            entries.add(new Entry.Item<>(TestValues.objectVersion(
                     "some/folder/of/average/depth/object-%06d.dat".formatted(i),
                     new VersionId(1 + i),
                     true,

@@ -6,6 +6,7 @@ import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Reply.Entry;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.StoredChecksum;
@@ -29,7 +30,7 @@ class ResponseDocumentsTest {
     }
 
     private static ObjectVersion object(String key, boolean deleteMarker) {
-        return new ObjectVersion(
+        return TestValues.objectVersion(
                 key,
                 new VersionId(77),
                 !deleteMarker,

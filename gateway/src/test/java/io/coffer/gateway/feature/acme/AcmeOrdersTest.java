@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.gateway.api.s3.FakeExchange;
@@ -16,6 +17,8 @@ import io.coffer.gateway.core.http.TlsIdentity;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.outbound.Trust;
 import io.coffer.gateway.core.policy.IpRange;
+import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.core.switches.TestSwitches;
 import io.coffer.gateway.feature.acme.AcmeCertificate.PendingOrder;
 import io.coffer.gateway.feature.domain.Domains;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
@@ -71,9 +74,15 @@ final class AcmeOrdersTest extends AcmeFixture {
     }
 
     private Acme acme() {
-        Domains domains = new Domains(metadata, sealer, Hosts.ofDomains(List.of()), clock);
+        Domains domains = new Domains(
+                metadata, sealer, new Hosts(TestSwitches.supplied(() -> Switches.DEFAULT), List.of()), clock);
         return new Acme(new Acme.Parts(
-                metadata, new ClusterMapCache(metadata, clock), sealer, domains, outbound.configured(), clock));
+                metadata,
+                new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY),
+                sealer,
+                domains,
+                outbound.configured(),
+                clock));
     }
 
     /** Each step has new objects, as after a restart. */

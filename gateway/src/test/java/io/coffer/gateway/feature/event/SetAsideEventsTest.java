@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
@@ -13,7 +14,7 @@ import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.seal.Sealer;
 import io.coffer.common.time.ManualTime;
-import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.access.work.WorkRights;
 import io.coffer.gateway.core.error.WorkStop;
 import io.coffer.gateway.core.outbound.Outbound;
@@ -79,13 +80,13 @@ class SetAsideEventsTest {
     };
     private final BucketEvents events = new BucketEvents(new BucketEvents.Parts(
             metadata,
-            new ChangeLogs(metadata, new ClusterMapCache(metadata, clock), buckets),
+            new ChangeLogs(metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), buckets),
             buckets,
             documents,
             rights,
             new Sealer(new byte[32], random),
             loopback,
-            Shares.standard(),
+            TestShares.standard(),
             clock,
             random));
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.sun.net.httpserver.HttpServer;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
@@ -19,7 +20,7 @@ import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.seal.Sealer;
 import io.coffer.common.time.ManualTime;
-import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.policy.IpRange;
@@ -81,13 +82,13 @@ class SplitEventsTest {
     private final BucketDocuments documents = new BucketDocuments(metadata, cache);
     private final BucketEvents events = new BucketEvents(new BucketEvents.Parts(
             metadata,
-            new ChangeLogs(metadata, new ClusterMapCache(metadata, clock), buckets),
+            new ChangeLogs(metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), buckets),
             buckets,
             documents,
             (_, _, _) -> {},
             new Sealer(new byte[32], random),
             loopback,
-            Shares.standard(),
+            TestShares.standard(),
             clock,
             random));
 

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.replication;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
@@ -24,17 +25,18 @@ import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.replica.ReplicationRule;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.seal.Sealer;
 import io.coffer.common.time.ManualTime;
 import io.coffer.gateway.RandomSplits;
 import io.coffer.gateway.access.encryption.CustomerKeyRule;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
-import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.outbound.Outbound;
-import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.core.switches.TestSwitches;
 import io.coffer.gateway.feature.replication.adopt.Adoptions;
 import io.coffer.gateway.feature.replication.link.CofferLink;
 import io.coffer.gateway.feature.replication.link.Peer;
@@ -43,6 +45,7 @@ import io.coffer.gateway.store.change.ChangeLogs;
 import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.gateway.store.change.Turn;
 import io.coffer.gateway.store.extent.ChunkPlaces;
+import io.coffer.gateway.store.extent.RemoteExtents;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.metadata.BucketCache;
@@ -122,8 +125,15 @@ final class SimulatedSite implements AutoCloseable {
         BucketService buckets = new BucketService(metadata, cache);
         buckets.set(bucket(), new BucketSetting.Versions(Versioning.ENABLED));
         buckets.set(bucket(), new BucketSetting.Locks(new ObjectLock(true, null)));
-        ClusterMapCache maps = new ClusterMapCache(metadata, clock);
-        ChunkPlaces places = new ChunkPlaces(maps, _ -> Optional.empty(), new MemberHealth(time), (_, _, _) -> {}, "");
+        ClusterMapCache maps = new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY);
+        ChunkPlaces places = new ChunkPlaces(
+                maps,
+                _ -> Optional.empty(),
+                new MemberHealth(time),
+                (_, _, _) -> {},
+                "",
+                new MetricSet(),
+                RemoteExtents.NONE);
         ObjectReader reader =
                 new ObjectReader(metadata, places, BufferPool.tracing(BufferPool.DEFAULT_BUFFER_BYTES, 2));
         ObjectWriter writer = new ObjectWriter(
@@ -144,10 +154,10 @@ final class SimulatedSite implements AutoCloseable {
                 null,
                 null,
                 (_, _, _) -> {},
-                SwitchSource.of(() -> Switches.DEFAULT),
+                TestSwitches.supplied(() -> Switches.DEFAULT),
                 new Remotes(metadata, new Sealer(new byte[32], new SecureRandom()), Outbound.DEFAULT.tenants()),
                 new Tiers(metadata, maps, _ -> null, () -> random, time).classes(),
-                Shares.standard());
+                TestShares.standard());
         logs = new ChangeLogs(metadata, maps, buckets);
         replications = new Replications(site, logs, (_, _) -> null, () -> random);
         groups.intercept((call, proceed) -> {

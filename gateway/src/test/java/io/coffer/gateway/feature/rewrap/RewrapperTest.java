@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.rewrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
@@ -66,8 +67,8 @@ class RewrapperTest {
             "us-east-1",
             clock,
             secure);
-    private final KeyRewraps.Parts parts =
-            new KeyRewraps.Parts(metadata, new ClusterMapCache(metadata, clock), keys, clock, secure, 1_000_000);
+    private final KeyRewraps.Parts parts = new KeyRewraps.Parts(
+            metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), keys, clock, secure, 1_000_000);
     private final KeyRewraps rewraps = new KeyRewraps(parts);
     private final AtomicLong nanos = new AtomicLong();
     private final Semaphore asked = new Semaphore(0);
@@ -82,7 +83,7 @@ class RewrapperTest {
     }
 
     private Seal seal(String context) throws Exception {
-        BodySealer sealer = keys.newest(key.id(), context).sealer(secure);
+        BodySealer sealer = keys.newest(key.id(), context).sealer(secure, null);
         return sealer.run(1).seal();
     }
 

@@ -9,6 +9,7 @@ import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.BucketGroupCommand;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionRef;
@@ -51,7 +52,7 @@ final class SealedBucket {
         this.metadata = metadata;
         Partition only = new Partition(new PartitionId(1), "", "", GroupId.ONLY_BUCKETS, 1);
         bucket = metadata.given()
-                .bucket(new Bucket(
+                .bucket(TestValues.bucket(
                         new BucketId(1),
                         "sealed",
                         OWNER,

@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VersionId;
@@ -10,6 +11,7 @@ import io.coffer.common.metadata.KeyOrder;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.Partition;
@@ -137,7 +139,7 @@ final class SearchSeededTest {
     private final Searches searches = new Searches(
             metadata,
             new Subscriptions(buckets, new BucketDocuments(metadata, cache)),
-            new ChangeLogs(metadata, new ClusterMapCache(metadata, clock), buckets),
+            new ChangeLogs(metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), buckets),
             (_, _, _) -> {},
             new Sealer(new byte[32], new SecureRandom()));
 
@@ -309,8 +311,7 @@ final class SearchSeededTest {
             metadata.submit(
                     bucket(),
                     key,
-                    ref -> new ObjectCommand.ChangeVersion(
-                            ref, key, VersionSelector.LATEST, new VersionChange.Tags(tags)));
+                    ref -> TestValues.changeVersion(ref, key, VersionSelector.LATEST, new VersionChange.Tags(tags)));
             model.get(key).removeLast();
             add(key, Optional.of(new Stored(was.size(), was.millis(), tags, was.metadata())));
         }

@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.AccountId;
@@ -13,9 +14,9 @@ import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
@@ -37,9 +38,11 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Page;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.Outcome;
+import io.coffer.metaserver.command.TestBatches;
 import io.coffer.metaserver.machine.GroupMachine;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.query.MapListener;
+import io.coffer.metaserver.query.NodeVersions;
 import io.coffer.metaserver.store.StoreResources;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
@@ -84,14 +87,16 @@ final class UsageScaleTest {
 
         GroupMachine of(GroupId group) {
             return machines.computeIfAbsent(
-                    group, _ -> GroupMachine.open(group, directory + "/" + group.value(), resources, MapListener.NONE));
+                    group,
+                    _ -> GroupMachine.open(
+                            group, directory + "/" + group.value(), resources, MapListener.NONE, NodeVersions.NONE));
         }
 
         @Override
         @SuppressWarnings("unchecked") // a command's type parameter is the type of its reply
         public <R extends Reply> CompletableFuture<R> submit(GroupId group, RequestId request, Command<R> command) {
             commands++;
-            CommandBatch batch = new CommandBatch(now * 1000, 0, List.of(new CommandBatch.Envelope(request, command)));
+            CommandBatch batch = TestBatches.of(now * 1000, 0, List.of(new CommandBatch.Envelope(request, command)));
             return switch (of(group)
                     .applyBatch(1, of(group).applied().index() + 1, batch)
                     .getFirst()) {
@@ -131,8 +136,8 @@ final class UsageScaleTest {
             for (int i = 0; i < BUCKETS; i++) {
                 meters.add(createBucket(i));
             }
-            StorageSampler sampler =
-                    new StorageSampler(metadata, new ClusterMapCache(metadata, clock), "ec-4+2", clock);
+            StorageSampler sampler = new StorageSampler(
+                    metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), "ec-4+2", clock);
             timed("first sample", () -> sampler.sample(() -> _ -> true));
             long before = groups.systemBytes();
             timed("one active hour of each bucket on each day", () -> serveAMonth(meters));
@@ -170,7 +175,7 @@ final class UsageScaleTest {
         }
         String name = "bucket-" + number;
         Bucket bucket = metadata.submit(
-                        new BucketCommand.CreateBucket(name, name, owner, "us-east-1", "", BucketSettings.UNSET))
+                        TestValues.createBucket(name, name, owner, "us-east-1", "", BucketSettings.UNSET))
                 .bucket();
         Partition partition = bucket.partitions().getFirst();
         metadata.submit(

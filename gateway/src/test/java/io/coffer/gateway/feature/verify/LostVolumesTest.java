@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class LostVolumesTest extends ShelvedObjects {
     private final Verifier verifier = new Verifier(
             metadata,
-            new ClusterMapCache(metadata, InstantSource.system()),
+            new ClusterMapCache(metadata, InstantSource.system(), () -> ClusterMap.EMPTY),
             _ -> Optional.of(store),
             tiers.probe(),
             Ticker.SYSTEM,
@@ -66,7 +67,7 @@ class LostVolumesTest extends ShelvedObjects {
 
     private List<String> verify() throws Exception {
         List<String> verdicts = new ArrayList<>();
-        for (Cursor next = verifier.begin(new VerifyScope("", "", false)); next != null; ) {
+        for (Cursor next = verifier.begin(new VerifyScope("", "", false, null)); next != null; ) {
             Verifier.Page page = verifier.page(next);
             page.report()
                     .affected()

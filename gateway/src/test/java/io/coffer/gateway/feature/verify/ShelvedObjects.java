@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.verify;
 
 import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkDescriptor;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
@@ -19,6 +20,7 @@ import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionRef;
@@ -65,7 +67,7 @@ abstract class ShelvedObjects {
             new MetadataService(group, InstantSource.system(), () -> random, Duration.ofSeconds(10));
     final Tiers tiers = new Tiers(
             metadata,
-            new ClusterMapCache(metadata, InstantSource.system()),
+            new ClusterMapCache(metadata, InstantSource.system(), () -> ClusterMap.EMPTY),
             _ -> new MemoryTierBucket(),
             () -> random,
             Ticker.SYSTEM);
@@ -86,7 +88,7 @@ abstract class ShelvedObjects {
     final Bucket bucket(int id, String name, Versioning versioning) {
         List<Partition> only = List.of(new Partition(new PartitionId(id), "", "", GROUP, 1));
         return group.given()
-                .bucket(new Bucket(
+                .bucket(TestValues.bucket(
                         new BucketId(id), name, OWNER, "us-east-1", 0, Bucket.State.ACTIVE, versioning, "", only));
     }
 

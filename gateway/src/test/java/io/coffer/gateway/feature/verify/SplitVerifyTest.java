@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Test;
 class SplitVerifyTest extends ShelvedObjects {
     private final Verifier verifier = new Verifier(
             metadata,
-            new ClusterMapCache(metadata, InstantSource.system()),
+            new ClusterMapCache(metadata, InstantSource.system(), () -> ClusterMap.EMPTY),
             _ -> Optional.of(store),
             tiers.probe(),
             Ticker.SYSTEM,
@@ -79,7 +80,7 @@ class SplitVerifyTest extends ShelvedObjects {
             group.splits().dropLeftovers();
             putInLastPartition("z", extent(copies, 10));
         });
-        Verifier.Page page = verifier.page(verifier.begin(new VerifyScope("", "", false)));
+        Verifier.Page page = verifier.page(verifier.begin(new VerifyScope("", "", false, null)));
         assertThat(page.next()).isNull();
         assertThat(page.report().count(Report.Count.WHOLE)).isEqualTo(4);
         assertThat(page.report().disks()).isEmpty();

@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
@@ -116,7 +117,7 @@ class VerificationsTest extends ShelvedObjects {
     private Verifier gateway() {
         return new Verifier(
                 metadata,
-                new ClusterMapCache(metadata, InstantSource.system()),
+                new ClusterMapCache(metadata, InstantSource.system(), () -> ClusterMap.EMPTY),
                 _ -> Optional.of(store),
                 tiers.probe(),
                 Ticker.SYSTEM,
@@ -125,7 +126,7 @@ class VerificationsTest extends ShelvedObjects {
     }
 
     private void start(Duration within) throws Exception {
-        assertThat(gateway().background().start(gateway().begin(new VerifyScope("", "", false)), 4, within))
+        assertThat(gateway().background().start(gateway().begin(new VerifyScope("", "", false, null)), 4, within))
                 .isTrue();
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
@@ -46,7 +47,7 @@ class VerifierTest extends ShelvedObjects {
         super(KnownVersions.ERASURE_CODES);
     }
 
-    private static final VerifyScope EVERYTHING = new VerifyScope("", "", false);
+    private static final VerifyScope EVERYTHING = new VerifyScope("", "", false, null);
     private static final int TWO_ROWS = 2 * Striping.CELL_BYTES + 1001;
 
     private final List<Report> pages = new ArrayList<>();
@@ -95,17 +96,20 @@ class VerifierTest extends ShelvedObjects {
         for (boolean quick : List.of(false, true)) {
             store.bytesRead.reset();
             store.reported.clear();
-            assertThat(verify(new VerifyScope("bucket", "", quick))).hasSize(15).allSatisfy(affected -> {
-                int mask = Integer.parseInt(affected.subject().key());
-                ExtentHealth health = affected.damage().worst();
-                assertThat(health.spare()).isEqualTo(2 - Integer.bitCount(mask));
-                assertThat(health.verdict()).isEqualTo(Integer.bitCount(mask) > 2 ? Verdict.LOST : Verdict.DEGRADED);
-                assertThat(health.mayReturn()).isFalse();
-                assertThat(health.chunks().stream()
-                                .mapToInt(chunk -> 1 << chunk.index())
-                                .sum())
-                        .isEqualTo(mask);
-            });
+            assertThat(verify(new VerifyScope("bucket", "", quick, null)))
+                    .hasSize(15)
+                    .allSatisfy(affected -> {
+                        int mask = Integer.parseInt(affected.subject().key());
+                        ExtentHealth health = affected.damage().worst();
+                        assertThat(health.spare()).isEqualTo(2 - Integer.bitCount(mask));
+                        assertThat(health.verdict())
+                                .isEqualTo(Integer.bitCount(mask) > 2 ? Verdict.LOST : Verdict.DEGRADED);
+                        assertThat(health.mayReturn()).isFalse();
+                        assertThat(health.chunks().stream()
+                                        .mapToInt(chunk -> 1 << chunk.index())
+                                        .sum())
+                                .isEqualTo(mask);
+                    });
             assertThat(store.reported).isEqualTo(removed);
             assertThat(store.bytesRead.sum() == 0).isEqualTo(quick);
         }
@@ -183,7 +187,7 @@ class VerifierTest extends ShelvedObjects {
         List.of(0, 3, 4, 5).forEach(i -> remove(slices.get(i), 1));
         List.of(0, 1, 2).forEach(index -> remove(slices.get(2), index));
 
-        assertThat(verify(new VerifyScope("bucket", "in/", false)))
+        assertThat(verify(new VerifyScope("bucket", "in/", false, null)))
                 .extracting(
                         a -> a.subject().version(),
                         a -> a.subject().part(),
@@ -301,7 +305,7 @@ class VerifierTest extends ShelvedObjects {
     private List<Report.Affected> verify(VerifyScope scope) throws RequestException {
         Verifier verifier = new Verifier(
                 metadata,
-                new ClusterMapCache(metadata, InstantSource.system()),
+                new ClusterMapCache(metadata, InstantSource.system(), () -> ClusterMap.EMPTY),
                 _ -> Optional.of(store),
                 tiers.probe(),
                 Ticker.SYSTEM,

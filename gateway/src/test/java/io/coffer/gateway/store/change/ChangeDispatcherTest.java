@@ -3,6 +3,7 @@ package io.coffer.gateway.store.change;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
@@ -53,7 +54,8 @@ final class ChangeDispatcherTest {
     private final BucketCache cache = new BucketCache(metadata, clock);
     private final BucketService buckets = new BucketService(metadata, cache);
     private final Subscriptions subscriptions = new Subscriptions(buckets, new BucketDocuments(metadata, cache));
-    private final ChangeLogs logs = new ChangeLogs(metadata, new ClusterMapCache(metadata, clock), buckets);
+    private final ChangeLogs logs =
+            new ChangeLogs(metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), buckets);
     private final Scheduler scheduler = new Scheduler(Ticker.SYSTEM, clock::millis);
     private final List<AutoCloseable> started = new ArrayList<>();
     private final Consumer events = new Consumer(JobKind.EVENT_DELIVERY);

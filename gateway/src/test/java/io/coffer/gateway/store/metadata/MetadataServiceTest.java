@@ -13,6 +13,7 @@ import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -225,7 +226,7 @@ class MetadataServiceTest {
     }
 
     private static Bucket bucket(long id, Partition... partitions) {
-        return new Bucket(
+        return TestValues.bucket(
                 new BucketId(id),
                 "bucket",
                 new AccountId("000000000001"),

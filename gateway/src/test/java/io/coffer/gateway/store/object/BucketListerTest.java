@@ -8,6 +8,7 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.metadata.Reply.Entry;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.Partition;
@@ -33,7 +34,7 @@ class BucketListerTest {
             groups, () -> Instant.ofEpochMilli(0), () -> new SplittableRandom(1), Duration.ofSeconds(1)));
 
     private static Bucket bucket(long id, GroupId group) {
-        return new Bucket(
+        return TestValues.bucket(
                 new BucketId(id),
                 "bucket",
                 new AccountId("000000000001"),

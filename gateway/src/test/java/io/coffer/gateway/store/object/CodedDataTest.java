@@ -112,7 +112,7 @@ class CodedDataTest extends ObjectDataFixture {
     }
 
     private List<ExtentSlice> write(ObjectBody body, @Nullable BodySealer sealer) throws Exception {
-        try (StoredBody stored = codedWriter.write(bucket(), "k", body, piece -> {}, sealer)) {
+        try (StoredBody stored = codedWriter.write(bucket(), "k", body, piece -> {}, sealer, false)) {
             return stored.commit(() -> ((Payload.Extents) stored.payload()).slices());
         }
     }
@@ -337,7 +337,7 @@ class CodedDataTest extends ObjectDataFixture {
                 () -> random,
                 new ObjectWriter.Settings(0, 4 * ROW, "ec-2+5"));
 
-        assertRefusedAsFull(() -> wide.write(bucket(), "k", body(bytes(ROW), 70_001), piece -> {}));
+        assertRefusedAsFull(() -> wide.write(bucket(), "k", body(bytes(ROW), 70_001), piece -> {}, null, false));
     }
 
     private void assertRefusedAsFull(ThrowingCallable write) {

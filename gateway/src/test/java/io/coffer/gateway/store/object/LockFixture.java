@@ -6,12 +6,12 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Step;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.object.DataRun;
-import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.common.metadata.object.VersionSelector;
@@ -71,7 +71,7 @@ abstract class LockFixture extends RewriteFixture {
     void change(ObjectVersion version, VersionChange change) {
         group.tell(
                 GROUP,
-                new ObjectCommand.ChangeVersion(
+                TestValues.changeVersion(
                         ref(bucket), version.key(), new VersionSelector.Exact(version.version()), change));
     }
 

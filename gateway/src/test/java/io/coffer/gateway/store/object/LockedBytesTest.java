@@ -64,7 +64,8 @@ class LockedBytesTest extends LockFixture {
         RunReplacement unchecked = new RunReplacement(
                 run.position(),
                 RunReplacement.fingerprint(run.stored()),
-                stored.codedAs(stored.extent().successor(System.currentTimeMillis(), random), ONE_COPY));
+                stored.codedAs(stored.extent().successor(System.currentTimeMillis(), random), ONE_COPY),
+                false);
 
         assertThat(group.tell(GROUP, new RewriteCommand.ReplaceRuns(ref(bucket), true, List.of(unchecked)))
                         .count())

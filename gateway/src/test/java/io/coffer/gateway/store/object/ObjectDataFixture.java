@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.object;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
@@ -15,6 +16,7 @@ import io.coffer.common.id.VersionId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.Versioning;
@@ -78,7 +80,7 @@ abstract class ObjectDataFixture {
     final BufferPool buffers = BufferPool.tracing(BufferPool.DEFAULT_BUFFER_BYTES, 4);
     final MetadataService metadata =
             new MetadataService(group, () -> Instant.now().plus(ahead), () -> random, Duration.ofSeconds(1));
-    final ClusterMapCache maps = new ClusterMapCache(metadata, InstantSource.system());
+    final ClusterMapCache maps = new ClusterMapCache(metadata, InstantSource.system(), () -> ClusterMap.EMPTY);
     final ManualTime time = new ManualTime(1);
     final MemberHealth health = new MemberHealth(time);
     final MemoryTierBucket remote = new MemoryTierBucket();
@@ -112,7 +114,7 @@ abstract class ObjectDataFixture {
     }
 
     static BodySealer sealer() {
-        return KEY.sealer(new SecureRandom());
+        return KEY.sealer(new SecureRandom(), null);
     }
 
     static ObjectBody boundedBy(long bound, byte[] bytes) {
@@ -156,7 +158,7 @@ abstract class ObjectDataFixture {
             piece.get(copy);
             hashed.writeBytes(copy);
         };
-        try (StoredBody stored = writer.write(bucket(), "k", body(bytes, 70_001), digests, sealer)) {
+        try (StoredBody stored = writer.write(bucket(), "k", body(bytes, 70_001), digests, sealer, false)) {
             return stored.commit(() -> ((Payload.Extents) stored.payload()).slices());
         }
     }
@@ -212,7 +214,7 @@ abstract class ObjectDataFixture {
     }
 
     static ObjectVersion version(long size) {
-        return new ObjectVersion(
+        return TestValues.objectVersion(
                 "k",
                 new VersionId(1),
                 true,
@@ -253,7 +255,7 @@ abstract class ObjectDataFixture {
     }
 
     static Bucket bucket() {
-        return new Bucket(
+        return TestValues.bucket(
                 new BucketId(1),
                 "bucket",
                 new AccountId("000000000001"),

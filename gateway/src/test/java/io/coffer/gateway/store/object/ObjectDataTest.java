@@ -30,7 +30,7 @@ class ObjectDataTest extends ObjectDataFixture {
     @Test
     void aSmallBodyIsInlinedAndTouchesNoDisk() throws Exception {
         byte[] bytes = bytes(1000);
-        try (StoredBody stored = writer.write(bucket(), "k", body(bytes, 400), digest -> {})) {
+        try (StoredBody stored = writer.write(bucket(), "k", body(bytes, 400), digest -> {}, null, false)) {
             assertThat(((Payload.Inline) stored.payload()).bytes()).isEqualTo(ByteBuffer.wrap(bytes));
         }
         assertThat(store.chunks()).isZero();
@@ -59,11 +59,17 @@ class ObjectDataTest extends ObjectDataFixture {
             byte[] bytes = bytes(length);
             for (int more : new int[] {0, 2, 20_000}) {
                 ByteArrayOutputStream hashed = new ByteArrayOutputStream();
-                try (StoredBody stored = writer.write(bucket(), "k", boundedBy(length + more, bytes), piece -> {
-                    while (piece.hasRemaining()) {
-                        hashed.write(piece.get());
-                    }
-                })) {
+                try (StoredBody stored = writer.write(
+                        bucket(),
+                        "k",
+                        boundedBy(length + more, bytes),
+                        piece -> {
+                            while (piece.hasRemaining()) {
+                                hashed.write(piece.get());
+                            }
+                        },
+                        null,
+                        false)) {
                     assertThat(stored.size()).isEqualTo(length);
                     assertThat(hashed.toByteArray()).isEqualTo(bytes);
                     byte[] back = switch (stored.payload()) {
@@ -81,7 +87,7 @@ class ObjectDataTest extends ObjectDataFixture {
     @Test
     void anUncommittedBodyGivesItsChunksBack() throws Exception {
         volume(2, 2);
-        try (StoredBody stored = writer.write(bucket(), "k", body(bytes(500_000), 70_000), digest -> {})) {
+        try (StoredBody stored = writer.write(bucket(), "k", body(bytes(500_000), 70_000), digest -> {}, null, false)) {
             assertThat(store.chunks()).isEqualTo(4);
             assertThatThrownBy(() -> stored.commit(() -> {
                         throw new RefusedException(Refusal.PRECONDITION_FAILED);
@@ -94,7 +100,7 @@ class ObjectDataTest extends ObjectDataFixture {
     @Test
     void aCommitOfUnknownOutcomeKeepsTheChunks() throws Exception {
         volume(2, 2);
-        try (StoredBody stored = writer.write(bucket(), "k", body(bytes(500_000), 70_000), digest -> {})) {
+        try (StoredBody stored = writer.write(bucket(), "k", body(bytes(500_000), 70_000), digest -> {}, null, false)) {
             assertThatThrownBy(() -> stored.commit(() -> {
                         throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
                     }))
@@ -127,7 +133,7 @@ class ObjectDataTest extends ObjectDataFixture {
                 return null;
             }
         };
-        assertThatThrownBy(() -> writer.write(bucket(), "k", broken, digest -> {}))
+        assertThatThrownBy(() -> writer.write(bucket(), "k", broken, digest -> {}, null, false))
                 .isInstanceOf(IOException.class);
         assertThat(store.chunks()).isZero();
     }

@@ -48,7 +48,7 @@ class OpenEndedBodyTest extends CompressionFixture {
     @ParameterizedTest
     @ValueSource(ints = {0, 1000})
     void aShortBodyIsInlined(int length) throws Exception {
-        try (StoredBody stored = writer.write(bucket(), "k", boundedBy(-1, text(length)), _ -> {})) {
+        try (StoredBody stored = writer.write(bucket(), "k", boundedBy(-1, text(length)), _ -> {}, null, false)) {
             assertThat(stored.payload()).isInstanceOf(Payload.Inline.class);
             assertThat(stored.size()).isEqualTo(length);
         }

@@ -98,7 +98,7 @@ class ReadAheadTest extends ObjectDataFixture {
                 new ObjectWriter.Settings(0, extentLimit, scheme));
         content = bytes(length);
         try (StoredBody stored =
-                uploads.write(bucket(), "k", body(content, 70_001), piece -> {}, encrypted ? sealer() : null)) {
+                uploads.write(bucket(), "k", body(content, 70_001), piece -> {}, encrypted ? sealer() : null, false)) {
             slices = stored.commit(() -> ((Payload.Extents) stored.payload()).slices());
         }
     }

@@ -69,7 +69,7 @@ class SealedObjectDataTest extends ObjectDataFixture {
     @Test
     void aSmallSealedBodyIsInlinedToo() throws Exception {
         byte[] bytes = bytes(1000);
-        try (StoredBody stored = writer.write(bucket(), "k", body(bytes, 400), digest -> {}, sealer())) {
+        try (StoredBody stored = writer.write(bucket(), "k", body(bytes, 400), digest -> {}, sealer(), false)) {
             Payload.Inline inline = (Payload.Inline) stored.payload();
             assertThat(stored.size()).isEqualTo(1000);
             assertThat(inline.bytes().remaining()).isEqualTo(SealedLayout.sealedLength(1000));
@@ -77,7 +77,7 @@ class SealedObjectDataTest extends ObjectDataFixture {
             assertThat(send(new ObjectReply(version(1000), 10, 20, List.of(run)), keys()))
                     .isEqualTo(Arrays.copyOfRange(bytes, 10, 30));
         }
-        try (StoredBody stored = writer.write(bucket(), "k", body(new byte[0], 1), digest -> {}, sealer())) {
+        try (StoredBody stored = writer.write(bucket(), "k", body(new byte[0], 1), digest -> {}, sealer(), false)) {
             assertThat(stored.payload()).isEqualTo(new Payload.Inline(ByteBuffer.allocate(0)));
         }
     }
@@ -88,7 +88,7 @@ class SealedObjectDataTest extends ObjectDataFixture {
         for (int length : new int[] {0, 500, 100_000, EXTENT_LIMIT + 5_000}) {
             byte[] bytes = bytes(length);
             ObjectBody body = boundedBy(length + 300L, bytes);
-            try (StoredBody stored = writer.write(bucket(), "k", body, digest -> {}, sealer())) {
+            try (StoredBody stored = writer.write(bucket(), "k", body, digest -> {}, sealer(), false)) {
                 assertThat(stored.size()).isEqualTo(length);
                 if (stored.payload() instanceof Payload.Extents(List<ExtentSlice> slices)) {
                     assertThat(read(slices, 0, length, keys())).isEqualTo(bytes);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.chunk.ChunkAddress;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
@@ -18,6 +19,7 @@ import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.Versioning;
@@ -27,6 +29,7 @@ import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand.MarkBehind;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.gateway.core.error.RequestError;
@@ -35,6 +38,7 @@ import io.coffer.gateway.store.extent.ChunkPlaces;
 import io.coffer.gateway.store.extent.ExtentRange;
 import io.coffer.gateway.store.extent.ExtentReader;
 import io.coffer.gateway.store.extent.MissingChunks;
+import io.coffer.gateway.store.extent.RemoteExtents;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.DegradedWrites;
 import io.coffer.gateway.store.metadata.MemberHealth;
@@ -74,10 +78,16 @@ class SeveralNodesTest {
     private final BufferPool buffers = BufferPool.tracing(BufferPool.DEFAULT_BUFFER_BYTES, 4);
     private final MetadataService metadata =
             new MetadataService(group, InstantSource.system(), () -> random, Duration.ofSeconds(1));
-    private final ClusterMapCache maps = new ClusterMapCache(metadata, InstantSource.system());
+    private final ClusterMapCache maps = new ClusterMapCache(metadata, InstantSource.system(), () -> ClusterMap.EMPTY);
     private final MemberHealth health = new MemberHealth(Ticker.SYSTEM);
     private final ChunkPlaces places = new ChunkPlaces(
-            maps, node -> Optional.of(store), health, new MissingChunks(node -> Optional.of(store)), "");
+            maps,
+            node -> Optional.of(store),
+            health,
+            new MissingChunks(node -> Optional.of(store)),
+            "",
+            new MetricSet(),
+            RemoteExtents.NONE);
     private final ObjectWriter writer = new ObjectWriter(
             places,
             new ObjectReader(metadata, places, buffers),
@@ -151,7 +161,7 @@ class SeveralNodesTest {
                 return null;
             }
         };
-        Bucket bucket = new Bucket(
+        Bucket bucket = TestValues.bucket(
                 new BucketId(1),
                 "bucket",
                 new AccountId("000000000001"),
@@ -161,7 +171,7 @@ class SeveralNodesTest {
                 Versioning.UNVERSIONED,
                 "",
                 List.of(new Partition(new PartitionId(1), "", "", new GroupId(1), 1)));
-        try (StoredBody stored = writer.write(bucket, "k", body, digest -> {})) {
+        try (StoredBody stored = writer.write(bucket, "k", body, digest -> {}, null, false)) {
             return stored.commit(() -> ((Payload.Extents) stored.payload()).slices());
         }
     }

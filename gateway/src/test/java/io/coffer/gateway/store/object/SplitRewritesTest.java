@@ -2,6 +2,7 @@ package io.coffer.gateway.store.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.Step;
@@ -213,7 +214,8 @@ class SplitRewritesTest extends RewriteFixture {
         put(bucket, "k", SMALL);
         transition("k");
         finish(mover);
-        ClusterMapCache stale = new ClusterMapCache(metadata, InstantSource.fixed(Instant.now()));
+        ClusterMapCache stale =
+                new ClusterMapCache(metadata, InstantSource.fixed(Instant.now()), () -> ClusterMap.EMPTY);
         stale.refresh();
         GroupId child = group.splits().move("bucket", "k");
         forgetUnused(GROUP);

@@ -249,7 +249,8 @@ class TieringTest extends RewriteFixture {
     @Test
     void aLongReadAsksTheRemoteForFewRanges() throws Exception {
         byte[] bytes = bytes(9 << 20);
-        try (StoredBody stored = writer("replica-3", 16 << 20).write(bucket, "k", body(bytes, 70_001), piece -> {})) {
+        try (StoredBody stored =
+                writer("replica-3", 16 << 20).write(bucket, "k", body(bytes, 70_001), piece -> {}, null, false)) {
             put(bucket, "k", bytes.length, stored.commit(stored::payload));
         }
         transition(head("k"), cold);

@@ -45,7 +45,7 @@ class EncryptedDataFormatTest {
     @Test
     void sealedBytesHaveTheirBytes() throws Exception {
         WrappingKey key = key(new DataSeal.Wrapper(new UUID(0x0102, 0x0304), 7), "{\"a\":\"b\"}");
-        BodySealer sealer = key.sealer(new Counting());
+        BodySealer sealer = key.sealer(new Counting(), null);
         sealer.run(1);
         BodySealer.Run run = sealer.run(PLAIN.length);
         ByteBuffer block = Objects.requireNonNull(run.next(ByteBuffer.wrap(PLAIN)));
@@ -70,8 +70,10 @@ class EncryptedDataFormatTest {
 
     @Test
     void aCustomersSealNamesNoKey() throws Exception {
-        Seal seal =
-                key(DataSeal.Wrapper.CUSTOMER, "").sealer(new Counting()).run(1).seal();
+        Seal seal = key(DataSeal.Wrapper.CUSTOMER, "")
+                .sealer(new Counting(), null)
+                .run(1)
+                .seal();
         assertThat(hex(seal)).isEqualTo(CUSTOMERS_SEAL);
         assertThat(DataSeal.of(seal).wrapper().isCustomer()).isTrue();
     }

@@ -71,7 +71,7 @@ class SealedBytesTest {
     @ValueSource(ints = {1, 15, 16, 17, BLOCK - 1, BLOCK, BLOCK + 1, 3 * BLOCK, 5 * BLOCK + 12_345})
     void itOpensAsItWasFromAnyBlock(int length) throws Exception {
         byte[] plain = bytes(length);
-        Sealed sealed = seal(key.sealer(secure), plain, 7777);
+        Sealed sealed = seal(key.sealer(secure, null), plain, 7777);
         assertThat(sealed.bytes().length).isEqualTo(SealedLayout.sealedLength(length));
         int blocks = Math.ceilDiv(length, BLOCK);
         for (int first = 0; first < blocks; first++) {
@@ -84,7 +84,7 @@ class SealedBytesTest {
     void whatIsWrappedAnewOpensWithTheNewKeyOnlyAndInItsContextOnly() throws Exception {
         WrappingKey newest =
                 new WrappingKey(new DataSeal.Wrapper(new UUID(5, 6), 3), bytes(DataKey.BYTES), "{\"a\":\"b\"}");
-        BodySealer sealer = key.sealer(secure);
+        BodySealer sealer = key.sealer(secure, null);
         byte[] plain = bytes(BLOCK + 5);
         Sealed first = seal(sealer, plain, BLOCK);
         Sealed second = seal(sealer, plain, BLOCK);
@@ -145,8 +145,8 @@ class SealedBytesTest {
     @Test
     void equalBodiesHaveNothingInCommon() {
         byte[] plain = bytes(BLOCK);
-        Sealed one = seal(key.sealer(secure), plain, BLOCK);
-        Sealed other = seal(key.sealer(secure), plain, BLOCK);
+        Sealed one = seal(key.sealer(secure, null), plain, BLOCK);
+        Sealed other = seal(key.sealer(secure, null), plain, BLOCK);
         assertThat(one.seal()).isNotEqualTo(other.seal());
         assertThat(one.bytes()).isNotEqualTo(other.bytes()).isNotEqualTo(plain);
     }
@@ -154,7 +154,7 @@ class SealedBytesTest {
     @Test
     void blocksThatWereMovedOrChangedDoNotOpen() throws Exception {
         byte[] plain = new byte[3 * BLOCK];
-        Sealed sealed = seal(key.sealer(secure), plain, BLOCK);
+        Sealed sealed = seal(key.sealer(secure, null), plain, BLOCK);
         assertChangedDoesNotOpen(sealed, bytes -> {
             bytes[BLOCK + 7] ^= 1;
             return bytes;
@@ -190,7 +190,7 @@ class SealedBytesTest {
 
     @Test
     void runsOfABodyDoNotStandForOneAnother() throws Exception {
-        BodySealer sealer = key.sealer(secure);
+        BodySealer sealer = key.sealer(secure, null);
         byte[] plain = bytes(BLOCK);
         Sealed first = seal(sealer, plain, BLOCK);
         Sealed second = seal(sealer, plain, BLOCK);
@@ -202,7 +202,7 @@ class SealedBytesTest {
 
     @Test
     void anotherKeyOrContextOpensNothing() {
-        Sealed sealed = seal(key.sealer(secure), bytes(100), 100);
+        Sealed sealed = seal(key.sealer(secure, null), bytes(100), 100);
         WrappingKey other = new WrappingKey(new DataSeal.Wrapper(new UUID(5, 6), 2), bytes(32), "{\"a\":\"b\"}");
         WrappingKey elsewhere = new WrappingKey(new DataSeal.Wrapper(new UUID(5, 6), 2), master, "");
         for (WrappingKey wrong : new WrappingKey[] {other, elsewhere}) {
@@ -213,7 +213,7 @@ class SealedBytesTest {
     @Test
     void aSealOfAnUnknownFormIsRefused() {
         byte[] seal = new byte[90];
-        Sealed sealed = seal(key.sealer(secure), bytes(1), 1);
+        Sealed sealed = seal(key.sealer(secure, null), bytes(1), 1);
         sealed.seal().bytes().duplicate().get(seal);
         for (int changed : new int[] {0, 1}) {
             byte[] other = seal.clone();

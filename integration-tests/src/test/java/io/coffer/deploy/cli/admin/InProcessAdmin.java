@@ -14,7 +14,7 @@ public final class InProcessAdmin {
     public static String run(Map<String, String> environment, String... words) throws IOException {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int code = new AdminCommand(environment, new File("").getAbsoluteFile())
+        int code = new AdminCommand(environment, new File("").getAbsoluteFile(), new File("").getAbsoluteFile())
                 .commandLine(words)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setOut(new PrintWriter(out))

@@ -2,6 +2,7 @@ package io.coffer.gateway.store.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
@@ -26,6 +27,7 @@ import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.suite.Seeds;
 import io.coffer.common.suite.Suite;
 import io.coffer.common.time.ManualTime;
@@ -40,6 +42,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.store.extent.ChunkPlaces;
+import io.coffer.gateway.store.extent.RemoteExtents;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.DegradedWrites;
 import io.coffer.gateway.store.metadata.MemberHealth;
@@ -151,7 +154,8 @@ final class SmallPutCrashTest {
             this.files = files;
             Random ids = new Random(SEED);
             disk = ChunkDisk.open(
-                    DiskDirectory.open(files, "disk", new DiskDirectory.Owner(CLUSTER, NODE, null), 1, ids),
+                    DiskDirectory.open(
+                            files, "disk", new DiskDirectory.Owner(CLUSTER, NODE, null, ClusterMap.EMPTY), 1, ids),
                     new ChunkDisk.Shared(
                             SMALL,
                             indexMemory,
@@ -159,7 +163,7 @@ final class SmallPutCrashTest {
                             ids,
                             (chunk, what) -> {},
                             Threads.PLATFORM));
-            chunks = new LocalChunkStore(List.of(disk));
+            chunks = new LocalChunkStore(List.of(disk), (_, _) -> {});
             group.given().node(new Node(NODE, "s/r/n", ""));
             group.given().disk(new Disk(disk.id(), NODE, "disk", Disk.State.HEALTHY, 1 << 30, 1 << 30));
             group.given()
@@ -171,11 +175,13 @@ final class SmallPutCrashTest {
                             Volume.State.OPEN,
                             List.of(new Member(NODE, disk.id()))));
             ChunkPlaces places = new ChunkPlaces(
-                    new ClusterMapCache(metadata, InstantSource.system()),
+                    new ClusterMapCache(metadata, InstantSource.system(), () -> ClusterMap.EMPTY),
                     node -> Optional.of(chunks),
                     new MemberHealth(new ManualTime(1)),
                     (volume, extent, index) -> {},
-                    "");
+                    "",
+                    new MetricSet(),
+                    RemoteExtents.NONE);
             reader = new ObjectReader(metadata, places, buffers);
             writer = new ObjectWriter(
                     places,
@@ -187,7 +193,7 @@ final class SmallPutCrashTest {
         }
 
         void put(byte[] bytes) throws Exception {
-            try (StoredBody stored = writer.write(bucket, KEY, body(bytes), piece -> {})) {
+            try (StoredBody stored = writer.write(bucket, KEY, body(bytes), piece -> {}, null, false)) {
                 stored.commit(() -> metadata.submit(
                         GroupId.ONLY_BUCKETS,
                         new ObjectCommand.PutObject(

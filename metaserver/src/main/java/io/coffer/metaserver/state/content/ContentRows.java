@@ -61,12 +61,6 @@ public final class ContentRows {
                 .array();
     }
 
-    /** The upload of a part's row. */
-    public static UploadId partOf(byte[] row) {
-        ByteBuffer id = ByteBuffer.wrap(row);
-        return new UploadId(id.getLong(), id.getLong());
-    }
-
     public static int partNumber(byte[] row) {
         return ByteBuffer.wrap(row).getInt(row.length - Integer.BYTES);
     }

@@ -79,10 +79,6 @@ public final class ObjectRows {
                 .array();
     }
 
-    public static long versionSequence(byte[] row) {
-        return ~ByteBuffer.wrap(row).getLong(row.length - Long.BYTES);
-    }
-
     /** A row of {@link Family#CLIENT_TOKENS}. */
     public static byte[] clientToken(long high, long low) {
         return Keys.words(high, low);

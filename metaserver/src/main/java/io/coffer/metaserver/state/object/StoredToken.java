@@ -19,10 +19,6 @@ public record StoredToken(
         fingerprint = fingerprint.asReadOnlyBuffer();
     }
 
-    public StoredToken(ByteBuffer fingerprint, PutReply reply) {
-        this(fingerprint, reply, null);
-    }
-
     RowMessages.ClientTokenRow toRow() {
         return RowMessages.ClientTokenRow.newBuilder()
                 .setFingerprint(Messages.wrap(fingerprint))

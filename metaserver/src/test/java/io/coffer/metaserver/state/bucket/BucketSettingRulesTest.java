@@ -6,6 +6,7 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
@@ -58,7 +59,7 @@ class BucketSettingRulesTest {
     }
 
     private static CreateBucket create(BucketSettings settings) {
-        return new CreateBucket("b", "b", ANN, "us-east-1", "", settings);
+        return TestValues.createBucket("b", "b", ANN, "us-east-1", "", settings);
     }
 
     private BucketSettings set(BucketSetting setting) throws RefusedException {
@@ -193,8 +194,8 @@ class BucketSettingRulesTest {
 
     @Test
     void aCreationThatIsTakenUpWithOtherSettingsGetsThem() throws RefusedException {
-        CreateBucket plain = new CreateBucket("c", "c", ANN, "us-east-1", "", BucketSettings.UNSET);
-        CreateBucket versioned = new CreateBucket("c", "c", ANN, "us-east-1", "", Versioning.ENABLED);
+        CreateBucket plain = TestValues.createBucket("c", "c", ANN, "us-east-1", "", BucketSettings.UNSET);
+        CreateBucket versioned = TestValues.createBucket("c", "c", ANN, "us-east-1", "", Versioning.ENABLED);
         Bucket first = group.tell(plain).bucket();
         Bucket second = group.tell(versioned).bucket();
         assertThat(second.id()).isEqualTo(first.id());

@@ -11,6 +11,7 @@ import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
@@ -41,7 +42,7 @@ class PartitionRulesTest {
     private static final PartitionCommand.ClosePartition CLOSE =
             new PartitionCommand.ClosePartition(BUCKET, PARTITION.partition());
     private static final PartitionCommand.ReopenPartition REOPEN =
-            new PartitionCommand.ReopenPartition(BUCKET, PARTITION.partition());
+            TestValues.reopenPartition(BUCKET, PARTITION.partition());
 
     @TempDir
     Path directory;
@@ -63,10 +64,10 @@ class PartitionRulesTest {
         group.tell(TestGroup.openPartition("", ""));
         assertThat(TestGroup.refusal(() -> group.tell(TestGroup.openPartition("a", ""))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
-        assertThat(TestGroup.refusal(() -> group.tell(new PartitionCommand.OpenPartition(
+        assertThat(TestGroup.refusal(() -> group.tell(TestValues.openPartition(
                         BUCKET, new Partition(new PartitionId(77), "", "", new GroupId(2), 1)))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
-        assertThat(TestGroup.refusal(() -> group.tell(new PartitionCommand.OpenPartition(
+        assertThat(TestGroup.refusal(() -> group.tell(TestValues.openPartition(
                         new BucketId(99), new Partition(PARTITION.partition(), "", "", TestGroup.GROUP, 1)))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
     }
@@ -166,8 +167,7 @@ class PartitionRulesTest {
     @Test
     void closingWhatWasNeverOpenedIsDone() throws RefusedException {
         group.tell(new PartitionCommand.ClosePartition(BUCKET, new PartitionId(55)));
-        assertThat(TestGroup.refusal(
-                        () -> group.tell(new PartitionCommand.ReopenPartition(BUCKET, new PartitionId(55)))))
+        assertThat(TestGroup.refusal(() -> group.tell(TestValues.reopenPartition(BUCKET, new PartitionId(55)))))
                 .isEqualTo(Refusal.WRONG_PARTITION);
         assertThat(TestGroup.refusal(
                         () -> group.tell(new PartitionCommand.ClosePartition(new BucketId(99), PARTITION.partition()))))
@@ -203,7 +203,7 @@ class PartitionRulesTest {
                 .isEqualTo(Refusal.NO_SUCH_UPLOAD);
         assertThat(TestGroup.refusal(() -> group.tell(new UploadCommand.AbortUpload(PARTITION, "k", gone))))
                 .isEqualTo(Refusal.NO_SUCH_UPLOAD);
-        UploadsPage page = group.ask(new UploadQuery.ListUploads(PARTITION, "", "", "", null, 10));
+        UploadsPage page = group.ask(TestValues.listUploads(PARTITION, "", "", "", null, 10));
         assertThat(page.entries()).hasSize(1);
         group.releaseAll();
         assertThat(group.due()).containsExactly(first);

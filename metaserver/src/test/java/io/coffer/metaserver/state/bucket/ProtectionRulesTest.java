@@ -12,6 +12,7 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
@@ -78,7 +79,7 @@ final class ProtectionRulesTest {
     }
 
     private Bucket bucket(String name, AccountId owner, String policy) throws RefusedException {
-        return group.tell(new BucketCommand.CreateBucket(name, name, owner, "r", policy, BucketSettings.UNSET))
+        return group.tell(TestValues.createBucket(name, name, owner, "r", policy, BucketSettings.UNSET))
                 .bucket();
     }
 

@@ -9,6 +9,7 @@ import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.BucketGroupCommand;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionSettings;
@@ -143,7 +144,7 @@ class PurgeRulesTest {
         assertThat(refusal(new PartitionCommand.ClosePartition(TestGroup.BUCKET, PARTITION.partition())))
                 .isEqualTo(Refusal.BUCKET_NOT_EMPTY);
         assertThat(purgeAll(step).versions()).isZero();
-        group.tell(new PartitionCommand.ReopenPartition(TestGroup.BUCKET, PARTITION.partition()));
+        group.tell(TestValues.reopenPartition(TestGroup.BUCKET, PARTITION.partition()));
         assertThat(group.body("a")).isEqualTo("held");
         assertThat(group.body("b")).isEqualTo("retained");
         assertThat(group.body("d")).isEqualTo("governed");
@@ -155,7 +156,7 @@ class PurgeRulesTest {
     }
 
     private void change(String key, VersionId version, VersionChange change) throws RefusedException {
-        group.tell(new ObjectCommand.ChangeVersion(PARTITION, key, new VersionSelector.Exact(version), change));
+        group.tell(TestValues.changeVersion(PARTITION, key, new VersionSelector.Exact(version), change));
     }
 
     private Refusal refusal(BucketGroupCommand<?> command) {

@@ -15,6 +15,7 @@ import io.coffer.common.id.RequestId;
 import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionRef;
@@ -37,6 +38,7 @@ import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.metaserver.command.CommandBatch;
+import io.coffer.metaserver.command.TestBatches;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.Snapshot;
@@ -366,7 +368,7 @@ class ChangeRulesTest {
         group.tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
         for (int i = 0; i < StateLimits.MAX_SET_ASIDE_IN_GROUP / StateLimits.MAX_SET_ASIDE / 10; i++) {
             PartitionRef other = new PartitionRef(new BucketId(100 + i), new PartitionId(100 + i), 1);
-            group.tell(new PartitionCommand.OpenPartition(
+            group.tell(TestValues.openPartition(
                     other.bucket(), new Partition(other.partition(), "", "", TestGroup.GROUP, 1)));
             String[] consumers = "0123456789".split("", 10);
             subscribe(other, consumers);
@@ -376,7 +378,7 @@ class ChangeRulesTest {
                         .mapToObj(number ->
                                 new CommandBatch.Envelope(group.request(), aside(other.bucket(), consumer, number)))
                         .toList();
-                group.apply(new CommandBatch(group.nowMillis() * 1000, 0, commands));
+                group.apply(TestBatches.of(group.nowMillis() * 1000, 0, commands));
             }
         }
         assertThat(due(0).totals().setAside()).isEqualTo(StateLimits.MAX_SET_ASIDE_IN_GROUP);

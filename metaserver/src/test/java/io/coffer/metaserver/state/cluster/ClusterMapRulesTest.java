@@ -19,8 +19,8 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.SystemGroupCommand;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.AccountCommand;
-import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterQuery;
@@ -145,7 +145,7 @@ class ClusterMapRulesTest {
     }
 
     private void caughtUp(int index) throws RefusedException {
-        group.tell(new MemberCaughtUp(FIRST, index, first().epoch(), marks(index), 0));
+        group.tell(TestValues.memberCaughtUp(FIRST, index, first().epoch(), marks(index), 0));
     }
 
     private @Nullable Refusal refusal(SystemGroupCommand<?> command) {
@@ -256,8 +256,8 @@ class ClusterMapRulesTest {
         }
         List<Integer> groups = new java.util.ArrayList<>();
         for (int i = 0; i < 6; i++) {
-            groups.add(group.tell(new BucketCommand.CreateBucket(
-                            "bucket" + i, "bucket" + i, ann, "r", "", Versioning.UNVERSIONED))
+            groups.add(group.tell(
+                            TestValues.createBucket("bucket" + i, "bucket" + i, ann, "r", "", Versioning.UNVERSIONED))
                     .bucket()
                     .partitions()
                     .getFirst()
@@ -271,7 +271,7 @@ class ClusterMapRulesTest {
             group.tell(new NodeCommand.SetGroupLoad(new GroupId(id), new GroupLoad((id == 2 ? 1L : 2L) << 30, 0)));
         }
         for (String name : List.of("one", "two", "three")) {
-            assertThat(group.tell(new BucketCommand.CreateBucket(name, name, ann, "r", "", Versioning.UNVERSIONED))
+            assertThat(group.tell(TestValues.createBucket(name, name, ann, "r", "", Versioning.UNVERSIONED))
                             .bucket()
                             .partitions()
                             .getFirst()
@@ -301,7 +301,7 @@ class ClusterMapRulesTest {
         group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 500))));
         long before = marks(1);
         group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 700))));
-        assertThat(refusal(new MemberCaughtUp(FIRST, 1, 1, before, 0))).isEqualTo(Refusal.STALE_EPOCH);
+        assertThat(refusal(TestValues.memberCaughtUp(FIRST, 1, 1, before, 0))).isEqualTo(Refusal.STALE_EPOCH);
         assertThat(behind(1)).isEqualTo(500);
     }
 
@@ -331,7 +331,7 @@ class ClusterMapRulesTest {
         assertThat(updated.members())
                 .extracting(Member::behindSinceMillis)
                 .containsExactly(Member.BEHIND_FROM_THE_START, 500L, 0L);
-        assertThat(refusal(new MemberCaughtUp(FIRST, 0, 1, marks(0), 0)))
+        assertThat(refusal(TestValues.memberCaughtUp(FIRST, 0, 1, marks(0), 0)))
                 .as("compared under the old epoch")
                 .isEqualTo(Refusal.STALE_EPOCH);
         assertThat(updated.members().getFirst().previous()).isEqualTo(new Member.Location(node(1).id(), disk(1).id()));
@@ -389,7 +389,7 @@ class ClusterMapRulesTest {
     @Test
     void anImageFromBeforeAMemberCaughtUpIsAnOldOne() throws RefusedException {
         group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 500))));
-        group.tell(new MemberCaughtUp(FIRST, 1, 1, marks(1), REPORTED + 20));
+        group.tell(TestValues.memberCaughtUp(FIRST, 1, 1, marks(1), REPORTED + 20));
         group.tell(new RegisterDisk(disk(2), REPORTED + 19));
         assertThat(behind(1)).isEqualTo(Member.BEHIND_FROM_THE_START);
     }

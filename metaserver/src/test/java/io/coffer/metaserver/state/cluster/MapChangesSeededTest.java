@@ -23,6 +23,7 @@ import io.coffer.common.metadata.wire.MapUpdates;
 import io.coffer.common.suite.Seeds;
 import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.command.CommandBatch;
+import io.coffer.metaserver.command.TestBatches;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.query.MapListener;
 import io.coffer.metaserver.store.Snapshot;
@@ -95,7 +96,7 @@ final class MapChangesSeededTest implements MapListener {
                 for (int j = random.nextInt(4); j >= 0; j--) {
                     commands.add(new CommandBatch.Envelope(group.request(), command()));
                 }
-                group.apply(new CommandBatch(group.nowMillis() * 1000, 0, commands));
+                group.apply(TestBatches.of(group.nowMillis() * 1000, 0, commands));
                 group.pass(random.nextInt(10));
                 ClusterMap stored = readRows(group);
                 assertThat(group.ask(new GetClusterMap()).map()).isEqualTo(stored);
@@ -138,7 +139,7 @@ final class MapChangesSeededTest implements MapListener {
             group.tell(new NodeCommand.RegisterDisk(disk, 1));
             group.tell(create);
             group.restart();
-            group.apply(new CommandBatch(
+            group.apply(TestBatches.of(
                     group.nowMillis() * 1000,
                     0,
                     List.of(

@@ -6,6 +6,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.PartitionSettings;
@@ -137,22 +138,22 @@ public class ListingBench {
 
     @Benchmark
     public Reply objects() throws RefusedException {
-        return queries.answer(store, new ObjectQuery.ListObjects(PARTITION, "", "", middle, PAGE));
+        return queries.answer(store, TestValues.listObjects(PARTITION, "", "", middle, PAGE));
     }
 
     @Benchmark
     public Reply prefixes() throws RefusedException {
-        return queries.answer(store, new ObjectQuery.ListObjects(PARTITION, "backup/", "/", "", PAGE));
+        return queries.answer(store, TestValues.listObjects(PARTITION, "backup/", "/", "", PAGE));
     }
 
     @Benchmark
     public Reply objectsBelowPrefix() throws RefusedException {
-        return queries.answer(store, new ObjectQuery.ListObjects(PARTITION, "backup/", "/x", middle, PAGE));
+        return queries.answer(store, TestValues.listObjects(PARTITION, "backup/", "/x", middle, PAGE));
     }
 
     @Benchmark
     public Reply versions() throws RefusedException {
-        return queries.answer(store, new ObjectQuery.ListVersions(PARTITION, "", "", middle, null, PAGE));
+        return queries.answer(store, TestValues.listVersions(PARTITION, "", "", middle, null, PAGE));
     }
 
     @Benchmark

@@ -9,8 +9,8 @@ import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply.Entry;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.DeleteReply;
@@ -87,7 +87,7 @@ class ListingSeededTest {
     void pagesAreWhatTheModelSays(@TempDir Path directory) throws RefusedException {
         try (TestGroup group = TestGroup.bucket(directory)) {
             for (Part part : parts) {
-                group.tell(new PartitionCommand.OpenPartition(
+                group.tell(TestValues.openPartition(
                         TestGroup.BUCKET,
                         new Partition(new PartitionId(part.id()), part.start(), part.end(), new GroupId(1), 1)));
             }

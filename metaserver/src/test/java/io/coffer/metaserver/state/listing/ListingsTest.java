@@ -11,6 +11,7 @@ import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply.Entry;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.GetUsage;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
@@ -19,7 +20,6 @@ import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectQuery.ListObjects;
-import io.coffer.common.metadata.object.ObjectQuery.ListVersions;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.ObjectsPage;
 import io.coffer.common.metadata.object.Payload;
@@ -29,7 +29,6 @@ import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.upload.Upload;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.upload.UploadQuery;
-import io.coffer.common.metadata.upload.UploadQuery.ListUploads;
 import io.coffer.common.metadata.upload.UploadsPage;
 import io.coffer.metaserver.machine.TestGroup;
 import java.nio.ByteBuffer;
@@ -54,7 +53,7 @@ class ListingsTest {
     @BeforeEach
     void open() throws RefusedException {
         group = TestGroup.bucket(directory);
-        group.tell(new PartitionCommand.OpenPartition(
+        group.tell(TestValues.openPartition(
                 MIDDLE.bucket(), new Partition(MIDDLE.partition(), "m", "t", new GroupId(1), MIDDLE.epoch())));
     }
 
@@ -64,7 +63,7 @@ class ListingsTest {
     }
 
     private static ListObjects all(PartitionRef partition) {
-        return new ListObjects(partition, "", "", "", Query.MAX_PAGE);
+        return TestValues.listObjects(partition, "", "", "", Query.MAX_PAGE);
     }
 
     private List<String> keys(ListObjects query) throws RefusedException {
@@ -93,7 +92,7 @@ class ListingsTest {
                 Versioning.UNVERSIONED));
         assertThat(group.ask(all(PARTITION)))
                 .isEqualTo(new ObjectsPage(
-                        List.of(new Entry.Item<>(new ObjectVersion(
+                        List.of(new Entry.Item<>(TestValues.objectVersion(
                                 "key",
                                 put.version(),
                                 true,
@@ -118,7 +117,7 @@ class ListingsTest {
     @Test
     void bucketsOfOneGroupDontMix() throws RefusedException {
         PartitionRef neighbour = new PartitionRef(new BucketId(8), new PartitionId(9), 1);
-        group.tell(new PartitionCommand.OpenPartition(
+        group.tell(TestValues.openPartition(
                 neighbour.bucket(), new Partition(neighbour.partition(), "", "", new GroupId(1), 1)));
         group.tell(TestGroup.put("here", ""));
         assertThat(keys(all(neighbour))).isEmpty();
@@ -132,17 +131,19 @@ class ListingsTest {
             group.tell(createUpload(key, group.upload()));
         }
         assertThat(keys(all(MIDDLE))).containsExactly("m", "n/1", "s");
-        assertThat(keys(new ListObjects(MIDDLE, "", "/", "a", 10))).containsExactly("m", "n/", "s");
-        assertThat(keys(new ListObjects(MIDDLE, "a", "", "", 10))).isEmpty();
-        assertThat(keys(new ListObjects(MIDDLE, "", "", "t", 10))).isEmpty();
-        assertThat(group.ask(new ListObjects(MIDDLE, "", "", "", 3)).truncated())
+        assertThat(keys(TestValues.listObjects(MIDDLE, "", "/", "a", 10))).containsExactly("m", "n/", "s");
+        assertThat(keys(TestValues.listObjects(MIDDLE, "a", "", "", 10))).isEmpty();
+        assertThat(keys(TestValues.listObjects(MIDDLE, "", "", "t", 10))).isEmpty();
+        assertThat(group.ask(TestValues.listObjects(MIDDLE, "", "", "", 3)).truncated())
                 .isFalse();
-        assertThat(group.ask(new ListVersions(MIDDLE, "", "", "", null, 10)).entries())
-                .hasSize(3);
-        assertThat(group.ask(new ListVersions(MIDDLE, "", "", "a", VersionSelector.NULL, 10))
+        assertThat(group.ask(TestValues.listVersions(MIDDLE, "", "", "", null, 10))
                         .entries())
                 .hasSize(3);
-        assertThat(group.ask(new ListUploads(MIDDLE, "", "", "", null, 10)).entries())
+        assertThat(group.ask(TestValues.listVersions(MIDDLE, "", "", "a", VersionSelector.NULL, 10))
+                        .entries())
+                .hasSize(3);
+        assertThat(group.ask(TestValues.listUploads(MIDDLE, "", "", "", null, 10))
+                        .entries())
                 .hasSize(3);
     }
 
@@ -157,7 +158,7 @@ class ListingsTest {
         group.tell(TestGroup.put("b", "1", WriteCondition.NONE, Versioning.ENABLED));
         group.tell(TestGroup.delete("a", null, Versioning.ENABLED));
         assertThat(keys(all(PARTITION))).containsExactly("b");
-        assertThat(group.ask(new ListObjects(PARTITION, "", "", "", 1)).truncated())
+        assertThat(group.ask(TestValues.listObjects(PARTITION, "", "", "", 1)).truncated())
                 .isFalse();
     }
 
@@ -169,7 +170,7 @@ class ListingsTest {
         for (UploadId upload : List.of(third, second, first)) {
             group.tell(createUpload("k", upload));
         }
-        List<Upload> uploads = group.ask(new ListUploads(PARTITION, "", "", "", null, 10)).entries().stream()
+        List<Upload> uploads = group.ask(TestValues.listUploads(PARTITION, "", "", "", null, 10)).entries().stream()
                 .map(entry -> ((Entry.Item<Upload>) entry).value())
                 .toList();
         assertThat(uploads).extracting(Upload::id).containsExactly(first, second, third);
@@ -190,10 +191,10 @@ class ListingsTest {
         UploadId old = group.upload();
         group.tell(createUpload("a/1", old));
         group.tell(new PartitionCommand.ClosePartition(PARTITION.bucket(), PARTITION.partition()));
-        assertRefused(Refusal.NO_SUCH_BUCKET, group, new ListUploads(PARTITION, "", "", "", null, 10));
-        group.tell(new PartitionCommand.ReopenPartition(PARTITION.bucket(), PARTITION.partition()));
+        assertRefused(Refusal.NO_SUCH_BUCKET, group, TestValues.listUploads(PARTITION, "", "", "", null, 10));
+        group.tell(TestValues.reopenPartition(PARTITION.bucket(), PARTITION.partition()));
         group.tell(createUpload("b/1", group.upload()));
-        assertThat(group.ask(new ListUploads(PARTITION, "", "/", "", null, 1)))
+        assertThat(group.ask(TestValues.listUploads(PARTITION, "", "/", "", null, 1)))
                 .isEqualTo(new UploadsPage(List.of(new Entry.CommonPrefix<>("b/")), false));
         assertRefused(Refusal.NO_SUCH_UPLOAD, group, new UploadQuery.GetUpload(PARTITION, "a/1", old));
     }
@@ -201,9 +202,9 @@ class ListingsTest {
     @Test
     void limitsAreChecked() {
         for (int limit : new int[] {-1, Query.MAX_PAGE + 1}) {
-            assertRefused(Refusal.INVALID_ARGUMENT, group, new ListObjects(PARTITION, "", "", "", limit));
-            assertRefused(Refusal.INVALID_ARGUMENT, group, new ListVersions(PARTITION, "", "", "", null, limit));
-            assertRefused(Refusal.INVALID_ARGUMENT, group, new ListUploads(PARTITION, "", "", "", null, limit));
+            assertRefused(Refusal.INVALID_ARGUMENT, group, TestValues.listObjects(PARTITION, "", "", "", limit));
+            assertRefused(Refusal.INVALID_ARGUMENT, group, TestValues.listVersions(PARTITION, "", "", "", null, limit));
+            assertRefused(Refusal.INVALID_ARGUMENT, group, TestValues.listUploads(PARTITION, "", "", "", null, limit));
         }
     }
 
@@ -214,8 +215,8 @@ class ListingsTest {
         PartitionRef unknown = new PartitionRef(MIDDLE.bucket(), new PartitionId(99), 1);
         for (PartitionRef ref : List.of(otherEpoch, otherBucket, unknown)) {
             assertRefused(Refusal.WRONG_PARTITION, group, all(ref));
-            assertRefused(Refusal.WRONG_PARTITION, group, new ListVersions(ref, "", "", "", null, 1));
-            assertRefused(Refusal.WRONG_PARTITION, group, new ListUploads(ref, "", "", "", null, 1));
+            assertRefused(Refusal.WRONG_PARTITION, group, TestValues.listVersions(ref, "", "", "", null, 1));
+            assertRefused(Refusal.WRONG_PARTITION, group, TestValues.listUploads(ref, "", "", "", null, 1));
             assertRefused(Refusal.WRONG_PARTITION, group, new GetUsage(ref));
         }
         group.tell(new PartitionCommand.ClosePartition(MIDDLE.bucket(), MIDDLE.partition()));

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.DeleteTarget;
 import io.coffer.common.metadata.object.ObjectCommand;
-import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.VersionsPage;
@@ -95,7 +95,7 @@ class ManyVersionsTest {
 
     private static VersionsPage page(TestGroup group, @Nullable VersionSelector after, int limit)
             throws RefusedException {
-        return group.ask(new ObjectQuery.ListVersions(PARTITION, "", "", after == null ? "" : "key", after, limit));
+        return group.ask(TestValues.listVersions(PARTITION, "", "", after == null ? "" : "key", after, limit));
     }
 
     @Test
@@ -148,9 +148,7 @@ class ManyVersionsTest {
         assertThat(medianComparisons("the first page of ten", 20, () -> page(group, null, 10)))
                 .isLessThan(10L * VERSIONS);
         assertThat(medianComparisons(
-                        "a page of objects",
-                        100,
-                        () -> group.ask(new ObjectQuery.ListObjects(PARTITION, "", "", "", 10))))
+                        "a page of objects", 100, () -> group.ask(TestValues.listObjects(PARTITION, "", "", "", 10))))
                 .isLessThan(FEW_COMPARISONS);
         assertThat(medianComparisons("one version more", 100, () -> put(group, Versioning.ENABLED)))
                 .isLessThan(FEW_COMPARISONS);

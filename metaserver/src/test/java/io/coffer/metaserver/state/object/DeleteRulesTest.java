@@ -8,12 +8,12 @@ import io.coffer.common.id.VersionId;
 import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.DeleteReply;
 import io.coffer.common.metadata.object.DeleteTarget;
 import io.coffer.common.metadata.object.ObjectCommand;
-import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
@@ -152,8 +152,7 @@ class DeleteRulesTest {
         VersionId version = put("k", "x", Versioning.ENABLED);
         delete("k", version);
         assertThat(group.get("k").version().deleteMarker()).isTrue();
-        assertThat(group.ask(new ObjectQuery.ListObjects(PARTITION, "", "", "", 10))
-                        .entries())
+        assertThat(group.ask(TestValues.listObjects(PARTITION, "", "", "", 10)).entries())
                 .isEmpty();
         assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 1, 0, 0));
     }

@@ -9,6 +9,7 @@ import io.coffer.common.id.RequestId;
 import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.PartitionCommand;
@@ -154,7 +155,7 @@ class EventHoldsSeededTest {
 
         group.setAhead(-90 * DAY);
         VersionChange release = new VersionChange.Retention(RetentionMode.COMPLIANCE, 0, EventHold.OFF, true);
-        group.tell(request, new ObjectCommand.ChangeVersion(PARTITION, "k", version, release));
+        group.tell(request, TestValues.changeVersion(PARTITION, "k", version, release));
 
         assertThat(lock().untilMillis()).isEqualTo(released + 30 * DAY);
         group.setAhead(1000 * DAY);
@@ -243,7 +244,7 @@ class EventHoldsSeededTest {
     }
 
     private @Nullable Refusal change(VersionChange change) {
-        return TestGroup.refusal(() -> group.tell(new ObjectCommand.ChangeVersion(PARTITION, "k", version, change)));
+        return TestGroup.refusal(() -> group.tell(TestValues.changeVersion(PARTITION, "k", version, change)));
     }
 
     /** Returns whether the version is gone. */

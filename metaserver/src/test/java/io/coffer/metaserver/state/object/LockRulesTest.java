@@ -9,6 +9,7 @@ import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionSettings;
@@ -106,8 +107,8 @@ class LockRulesTest {
     }
 
     private @Nullable Refusal change(VersionId version, VersionChange change) {
-        return TestGroup.refusal(() -> group.tell(
-                new ObjectCommand.ChangeVersion(PARTITION, "k", new VersionSelector.Exact(version), change)));
+        return TestGroup.refusal(
+                () -> group.tell(TestValues.changeVersion(PARTITION, "k", new VersionSelector.Exact(version), change)));
     }
 
     private VersionChange.Retention until(@Nullable RetentionMode mode, long days, boolean bypassing) {
@@ -274,7 +275,7 @@ class LockRulesTest {
         VersionId marker =
                 group.tell(TestGroup.delete("k", null, Versioning.ENABLED)).version();
         assertThat(change(marker, new VersionChange.Tags(Map.of()))).isEqualTo(Refusal.NO_SUCH_VERSION);
-        assertThat(TestGroup.refusal(() -> group.tell(new ObjectCommand.ChangeVersion(
+        assertThat(TestGroup.refusal(() -> group.tell(TestValues.changeVersion(
                         PARTITION, "k", VersionSelector.LATEST, new VersionChange.Tags(Map.of())))))
                 .isEqualTo(Refusal.NO_SUCH_KEY);
     }

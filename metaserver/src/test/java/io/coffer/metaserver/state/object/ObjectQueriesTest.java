@@ -10,6 +10,7 @@ import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionRef;
@@ -22,7 +23,6 @@ import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectQuery.GetObject;
 import io.coffer.common.metadata.object.ObjectQuery.ReadRuns;
 import io.coffer.common.metadata.object.ObjectReply;
-import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
@@ -103,7 +103,7 @@ class ObjectQueriesTest {
         for (VersionSelector selector : List.of(LATEST, VersionSelector.NULL, new VersionSelector.Exact(marker))) {
             ObjectReply reply = group.get("k", selector, new Window.Part(2));
             assertThat(reply.version())
-                    .isEqualTo(new ObjectVersion(
+                    .isEqualTo(TestValues.objectVersion(
                             "k",
                             marker,
                             true,
@@ -138,7 +138,7 @@ class ObjectQueriesTest {
     @Test
     void aKeyOfAnotherPartitionIsRefused() throws RefusedException {
         PartitionRef right = new PartitionRef(TestGroup.BUCKET, new PartitionId(4), 1);
-        group.tell(new PartitionCommand.OpenPartition(
+        group.tell(TestValues.openPartition(
                 TestGroup.BUCKET, new Partition(right.partition(), "m", "t", new GroupId(1), 1)));
         put("l", "", Versioning.UNVERSIONED);
         put("m", "", Versioning.UNVERSIONED);

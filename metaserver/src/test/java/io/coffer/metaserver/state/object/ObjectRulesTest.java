@@ -15,6 +15,7 @@ import io.coffer.common.metadata.BucketGroupCommand;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.common.metadata.bucket.Versioning;
@@ -22,7 +23,6 @@ import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
-import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.StoredChecksum;
@@ -151,7 +151,7 @@ class ObjectRulesTest {
     private List<String> lines(String key) throws RefusedException {
         List<String> lines = new ArrayList<>();
         for (Reply.Entry<io.coffer.common.metadata.object.ObjectVersion> entry : group.ask(
-                        new ObjectQuery.ListVersions(PARTITION, key, "", "", null, 1000))
+                        TestValues.listVersions(PARTITION, key, "", "", null, 1000))
                 .entries()) {
             var version = ((Reply.Entry.Item<io.coffer.common.metadata.object.ObjectVersion>) entry).value();
             VersionSelector selector =

@@ -6,6 +6,7 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionRef;
@@ -60,8 +61,8 @@ final class TransferFormatTest {
                 ObjectAttributes.EMPTY,
                 WriteCondition.NONE,
                 Versioning.UNVERSIONED);
-        ObjectVersion source =
-                new ObjectVersion("a", VERSION, true, true, false, OWNER, "e", 1, 0, 0, null, ObjectAttributes.EMPTY);
+        ObjectVersion source = TestValues.objectVersion(
+                "a", VERSION, true, true, false, OWNER, "e", 1, 0, 0, null, ObjectAttributes.EMPTY);
         Payload payload = new Payload.Inline(ByteBuffer.wrap(new byte[] {5}));
 
         assertThat(Stream.of(

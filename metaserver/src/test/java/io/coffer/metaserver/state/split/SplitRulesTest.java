@@ -7,6 +7,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.DocumentKind;
@@ -121,8 +122,8 @@ final class SplitRulesTest {
         for (GroupId group : List.of(PARENT, child)) {
             assertThat(List.<Command<?>>of(
                             new PartitionCommand.ClosePartition(bucket.id(), whole.id()),
-                            new PartitionCommand.ReopenPartition(bucket.id(), whole.id()),
-                            new PartitionCommand.OpenPartition(bucket.id(), whole),
+                            TestValues.reopenPartition(bucket.id(), whole.id()),
+                            TestValues.openPartition(bucket.id(), whole),
                             new PartitionCommand.ApplySettings(
                                     bucket.id(),
                                     whole.id(),

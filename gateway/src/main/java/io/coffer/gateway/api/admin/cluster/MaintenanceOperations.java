@@ -44,7 +44,7 @@ final class MaintenanceOperations {
                     "OneProcess",
                     "a single-node deployment needs no maintenance mode, because nothing is rebuilt while it is down: just stop it");
         }
-        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Maintenance windows");
+        metadata.requireVersion(KnownVersions.RELEASE_0_3, "Stops for maintenance");
         if (node.state() == Node.State.LOST) {
             throw new AdminException(409, "NodeIsLost", node.label() + " counts as lost already: start it first");
         }

@@ -86,7 +86,7 @@ final class ProtectionOperations {
         ClusterMap map = protections.currentMap();
         if (!map.policies().containsKey(name)) {
             if (!PolicyDefinition.perSite(policy).isEmpty()) {
-                metadata.requireVersion(KnownVersions.RELEASE_0_3, "Schemes for each site");
+                metadata.requireVersion(KnownVersions.RELEASE_0_3, "Policies with schemes for each site");
             } else if (!policy.sites().isAny()) {
                 metadata.requireVersion(KnownVersions.RELEASE_0_2, "Policies for some sites");
             }

@@ -18,7 +18,7 @@ import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.RequestIds;
-import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.api.iam.query.QueryClient.Key;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.audit.AuditEvent;
@@ -70,7 +70,7 @@ class QueryServiceTest {
                                             new ClusterCredentials(metadata, sealer, clock)),
                                     events::add,
                                     clock,
-                                    Shares.standard()),
+                                    TestShares.standard()),
                             List.of(
                                     QueryApi.iam(List.of(
                                             QueryAction.reading("Echo", QueryServiceTest::echo),

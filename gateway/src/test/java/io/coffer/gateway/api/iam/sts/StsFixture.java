@@ -29,7 +29,7 @@ import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Entities;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.request.RequestIds;
-import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.TestShares;
 import io.coffer.gateway.api.iam.query.QueryClient;
 import io.coffer.gateway.api.iam.query.QueryClient.Key;
 import io.coffer.gateway.api.iam.query.QueryService;
@@ -82,7 +82,7 @@ public final class StsFixture implements AutoCloseable {
                 TestSwitches.of(),
                 clock,
                 random,
-                Shares.standard());
+                TestShares.standard());
         this.entities = identities.entities();
         for (int version = 2; version <= KnownVersions.IDENTITIES; version++) {
             group.tell(new ClusterCommand.RaiseClusterVersion(version));

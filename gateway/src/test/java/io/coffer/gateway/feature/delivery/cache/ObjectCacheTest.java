@@ -9,12 +9,12 @@ import io.coffer.common.io.fault.Attempt;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultyFileSystem;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectAttributes;
-import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.time.ManualTime;
 import io.coffer.gateway.core.response.S3Response;
 import java.nio.ByteBuffer;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 
 final class ObjectCacheTest {
     private static final int MIB = 1 << 20;
-    private static final Bucket BUCKET = new Bucket(
+    private static final Bucket BUCKET = TestValues.bucket(
             new BucketId(1),
             "b",
             new AccountId("000000000001"),
@@ -261,7 +261,7 @@ final class ObjectCacheTest {
     private FoundObject store(String key, int size, @Nullable Encryption encryption) {
         FoundObject object = new FoundObject(
                 BUCKET.id(),
-                new ObjectVersion(
+                TestValues.objectVersion(
                         key,
                         new VersionId(++sequence),
                         true,

@@ -3,6 +3,7 @@ package io.coffer.gateway.api.s3.operation.bucket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
@@ -34,8 +35,8 @@ final class BucketLocationTest {
     private final Random random = new Random(1);
     private final MemoryMetadata group = new MemoryMetadata(clock::millis);
     private final MetadataService metadata = new MetadataService(group, clock, () -> random, Duration.ofSeconds(1));
-    private final Protections protections =
-            new Protections(metadata, new ClusterMapCache(metadata, clock), "replica-3", Duration.ZERO);
+    private final Protections protections = new Protections(
+            metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), "replica-3", Duration.ZERO);
 
     @Test
     void beforeTheUpgradeIsFinishedARegionIsTakenAndAPolicyIsRefused() throws Exception {

@@ -1,0 +1,13 @@
+package io.coffer.gateway.access.share;
+
+import io.coffer.gateway.core.http.HttpLimits;
+
+/** Makes the shares of a gateway. */
+public final class TestShares {
+    private TestShares() {}
+
+    /** For the default number of connections, and without tenants of visitors. */
+    public static Shares standard() {
+        return Shares.of(HttpLimits.DEFAULT.maxConnections(), _ -> "");
+    }
+}
