@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -32,6 +33,7 @@ public final class Job {
     Callable<Duration> lateness;
 
     Supplier<String> stopped = () -> "";
+    BooleanSupplier staysFailing = () -> false;
     LongSupplier units = () -> 0;
     long unitsPerSecond = Long.MAX_VALUE;
     IntSupplier restFactor = () -> 0;
@@ -141,6 +143,13 @@ public final class Job {
     @CanIgnoreReturnValue
     public Job stopping(Supplier<String> description) {
         stopped = description;
+        return this;
+    }
+
+    /** For work that runs beside the steps. A step throws each of its failures once, and later steps do not end the failure while this is true. */
+    @CanIgnoreReturnValue
+    public Job failingWhile(BooleanSupplier condition) {
+        staysFailing = condition;
         return this;
     }
 

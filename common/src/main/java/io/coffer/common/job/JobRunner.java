@@ -120,7 +120,9 @@ final class JobRunner {
         if (cursors != null && store != null) {
             cursors.afterStep(store, ledGroups(), done, ticker.nanos());
         }
-        failuresInARow = 0;
+        if (!job.staysFailing.getAsBoolean()) {
+            failuresInARow = 0;
+        }
         Duration forRate = Duration.ofSeconds(job.units.getAsLong() - unitsBefore)
                 .dividedBy(job.unitsPerSecond)
                 .minusNanos(took);

@@ -35,6 +35,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -104,6 +105,14 @@ public final class ChangeDispatcher {
         }
     }
 
+    /** The last failure of a turn. The delay before the next attempt doubles from {@link #BUSY} up to {@link #IDLE}. */
+    private record Failure(String reason, long nanos, long delayNanos) {
+        static Failure after(@Nullable Failure earlier, String reason) {
+            long delay = earlier == null ? BUSY.toNanos() : Math.min(2 * earlier.delayNanos, IDLE.toNanos());
+            return new Failure(reason, System.nanoTime(), delay);
+        }
+    }
+
     ChangeDispatcher(MetadataService metadata, ChangeLogs logs) {
         this.metadata = metadata;
         this.logs = logs;
@@ -123,6 +132,7 @@ public final class ChangeDispatcher {
                 .wokenBy(job.signal)
                 .late(job::lateness)
                 .stopping(() -> job.stopped)
+                .failingWhile(() -> !job.failures.isEmpty())
                 .abandonedAfter(Duration.ZERO));
         return () -> {
             jobs.remove(job);
@@ -222,8 +232,10 @@ public final class ChangeDispatcher {
         /** The turns that the last poll of each group has found, until the next pass starts them. */
         private final Map<GroupId, List<Work>> found = new ConcurrentHashMap<>();
 
-        /** The turns that have failed, with their reasons, until they make progress or are no longer due. */
-        private final Map<Work, String> failures = new ConcurrentHashMap<>();
+        /** The turns that have failed, until they make progress or are no longer due. */
+        private final Map<Work, Failure> failures = new ConcurrentHashMap<>();
+
+        private final AtomicBoolean hasNewFailure = new AtomicBoolean();
 
         private volatile long passedNanos = System.nanoTime();
 
@@ -258,9 +270,12 @@ public final class ChangeDispatcher {
             found.keySet().retainAll(Set.copyOf(groups));
             pollAll(groups, this);
             failures.keySet().removeIf(turn -> !groups.contains(turn.group()));
-            Optional<String> failure = failures.values().stream().min(Comparator.naturalOrder());
-            if (failure.isPresent()) {
-                throw new JobException(failure.get());
+            if (hasNewFailure.getAndSet(false)) {
+                Optional<String> reason =
+                        failures.values().stream().map(Failure::reason).min(Comparator.naturalOrder());
+                if (reason.isPresent()) {
+                    throw new JobException(reason.get());
+                }
             }
         }
 
@@ -278,9 +293,14 @@ public final class ChangeDispatcher {
                 }
             }
             failures.keySet().removeIf(turn -> turn.group().equals(group) && !due.contains(turn));
-            due.removeIf(running::contains);
+            due.removeIf(turn -> running.contains(turn) || restsAfterFailure(turn));
             found.put(group, List.copyOf(due));
             return !due.isEmpty();
+        }
+
+        private boolean restsAfterFailure(Work turn) {
+            Failure failure = failures.get(turn);
+            return failure != null && System.nanoTime() - failure.nanos() < failure.delayNanos();
         }
 
         private void takeTurn(Work work) throws Exception {
@@ -295,7 +315,9 @@ public final class ChangeDispatcher {
                 }
                 String reason = "the work on bucket number " + bucket.value() + " in group "
                         + work.group().value() + " has failed with " + reasonOf(e);
-                if (!reason.equals(failures.put(work, reason))) {
+                Failure earlier = failures.put(work, Failure.after(failures.get(work), reason));
+                hasNewFailure.set(true);
+                if (earlier == null || !earlier.reason().equals(reason)) {
                     LOG.atLevel(isBug(e) ? Level.ERROR : Level.WARN)
                             .setCause(e)
                             .log("job {} is tried again for {}: {}", kind.label(), work.consumer(), reason);

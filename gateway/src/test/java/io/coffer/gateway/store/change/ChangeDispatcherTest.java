@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -194,6 +195,25 @@ final class ChangeDispatcherTest {
 
         events.work = _ -> {};
         events.awaitState(State.IDLE);
+    }
+
+    @Test
+    void aFailedTurnIsRepeatedWithAGrowingDelayAndCountedOnce() {
+        List<Long> attempts = new CopyOnWriteArrayList<>();
+        events.work = _ -> {
+            attempts.add(System.nanoTime());
+            throw new RefusedException(Refusal.NO_SPACE);
+        };
+        events.awaitState(State.FAILING);
+        until(() -> {
+            assertThat(events.status().state()).isEqualTo(State.FAILING);
+            return attempts.size() >= 5;
+        });
+
+        // A slower machine only lengthens the delay.
+        assertThat(Duration.ofNanos(attempts.get(4) - attempts.get(3))).isGreaterThanOrEqualTo(Duration.ofMillis(400));
+        double counted = scheduler.metrics().value("coffer.job.failures", "name", events.kind.label());
+        assertThat(counted).isBetween(1.0, (double) attempts.size());
     }
 
     @Test
