@@ -122,11 +122,7 @@ final class HttpExchange implements Exchange, Runnable {
     private void respondInPieces(ResponseHead response, ByteBuffer content) throws IOException {
         holdsDocument = true;
         try (ResponseSink out = begin(response, content.remaining())) {
-            int piece = connection.context().limits().response().bytesPerConnection();
-            for (int at = content.position(); at < content.limit(); at += piece) {
-                out.write(content.slice(at, Math.min(piece, content.limit() - at)));
-                out.awaitTaken(() -> 0);
-            }
+            out.writeInPieces(content, connection.context().limits().response().bytesPerConnection());
             out.finish();
         }
     }
