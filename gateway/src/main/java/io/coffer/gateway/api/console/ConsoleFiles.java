@@ -5,7 +5,6 @@ import io.coffer.gateway.core.http.FrontEnd;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.http.ResponseHead;
-import io.coffer.gateway.core.http.ResponseSink;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +16,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /** Serves the console's files from the class path. They are the same for everybody, and need no session. Thread-safe. */
 public final class ConsoleFiles implements FrontEnd {
@@ -88,25 +86,7 @@ public final class ConsoleFiles implements FrontEnd {
         headers.add("Content-Type", TYPES.getOrDefault(path.substring(path.lastIndexOf('.') + 1), TEXT))
                 .add("Cache-Control", caching)
                 .addIfPresent("Content-Encoding", gzip ? "gzip" : null);
-        send(
-                exchange,
-                new ResponseHead(200, headers.build()),
-                (gzip ? content.gzipped() : content.plain()).duplicate());
-    }
-
-    /** No lease covers a file, so a client that pauses must hold no more memory than with a short answer. */
-    static void send(Exchange exchange, ResponseHead head, ByteBuffer file) {
-        if (file.remaining() <= Exchange.SHORT_BODY_BYTES
-                || exchange.head().method().equals("HEAD")) {
-            exchange.send(head, file);
-            return;
-        }
-        try (ResponseSink out = exchange.begin(head, file.remaining())) {
-            out.writeInPieces(file, Exchange.SHORT_BODY_BYTES);
-            out.finish();
-        } catch (IOException e) {
-            LoggerFactory.getLogger(ConsoleFiles.class).debug("a file of the console broke off", e);
-        }
+        exchange.send(new ResponseHead(200, headers.build()), (gzip ? content.gzipped() : content.plain()).duplicate());
     }
 
     private static boolean mentions(RequestHead head, String header, String value) {

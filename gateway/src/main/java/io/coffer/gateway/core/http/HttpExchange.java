@@ -118,11 +118,14 @@ final class HttpExchange implements Exchange, Runnable {
         }
     }
 
-    /** Returns when the network has taken the document, so that the caller's lease also covers the copy of a piece in direct memory. */
+    /** The network copies each piece into direct memory, so it gets one at a time. */
     private void respondInPieces(ResponseHead response, ByteBuffer content) throws IOException {
         holdsDocument = true;
         try (ResponseSink out = begin(response, content.remaining())) {
-            out.writeInPieces(content, connection.context().limits().response().bytesPerConnection());
+            for (int at = content.position(); at < content.limit(); at += SHORT_BODY_BYTES) {
+                out.awaitTaken(() -> 0);
+                out.write(content.slice(at, Math.min(SHORT_BODY_BYTES, content.limit() - at)));
+            }
             out.finish();
         }
     }

@@ -41,14 +41,6 @@ public interface ResponseSink extends AutoCloseable {
      */
     default void awaitTaken(LongSupplier most) throws IOException {}
 
-    /** Sends bytes that don't change any more. The network copies each piece into direct memory, so it gets one at a time. */
-    default void writeInPieces(ByteBuffer bytes, int piece) throws IOException {
-        for (int at = bytes.position(); at < bytes.limit(); at += piece) {
-            write(bytes.slice(at, Math.min(piece, bytes.limit() - at)));
-            awaitTaken(() -> 0);
-        }
-    }
-
     /** Pushes what was written to the client now, for answers that take long. */
     void flush() throws IOException;
 
