@@ -51,7 +51,7 @@ public record Subscriptions(BucketService buckets, BucketDocuments documents) {
 
     /** Every change of an object after this call is logged for the new consumers. Returns the bucket with them. */
     public Bucket change(Bucket bucket, Change change) throws RequestException {
-        buckets.requireVersion(KnownVersions.RELEASE_0_3, "Change logs");
+        buckets.requireVersion(KnownVersions.RELEASE_0_3, "Events, replication and search");
         Bucket changed = buckets.change(bucket, DocumentKind.SUBSCRIPTIONS, before -> {
             List<Subscription> after = change.of(before == null ? List.of() : Subscription.decode(before));
             if (after.size() > Subscription.MAX_PER_BUCKET) {
