@@ -173,9 +173,13 @@ final class S3Call implements DelegatingExchange {
         }
     }
 
-    /** The version that a GET or HEAD has found. */
-    ObjectVersion version() {
-        return Objects.requireNonNull(Objects.requireNonNull(authorized).notes().version());
+    /** The version that a GET or HEAD has found. NoSuchKey for Veeam's system files, which S3 generates and Swift does not have. */
+    ObjectVersion version() throws RequestException {
+        ObjectVersion version = Objects.requireNonNull(authorized).notes().version();
+        if (version == null) {
+            throw new RequestException(RequestError.NO_SUCH_KEY);
+        }
+        return version;
     }
 
     /** The ETag in the answer, without quotes. */

@@ -38,6 +38,19 @@ class SwiftTest extends SwiftFixture {
     }
 
     @Test
+    void veeamsSystemFilesAreNoObjects() throws Exception {
+        String file = "/vault/.system-d26a9498-cb7c-4a87-a44a-8ae204f5ba6c/system.xml";
+        team.put("/vault", "");
+        store.set("vault", Switch.SOSAPI, true);
+        s3.ok("GET", file, "");
+
+        team.expect(404, "GET", file, "");
+        team.expect(404, "HEAD", file, "");
+        team.expect(404, "PUT", "/vault/copy", "", "X-Copy-From", file);
+        team.expect(405, "PUT", file, "other");
+    }
+
+    @Test
     void bothProtocolsShowTheSameObjects() throws Exception {
         team.put("/photos", "");
         team.expect(202, "PUT", "/photos", "");
