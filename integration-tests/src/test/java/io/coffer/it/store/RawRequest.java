@@ -33,6 +33,9 @@ public final class RawRequest {
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
     private static final int TIMEOUT_MILLIS = 60_000;
 
+    /** So much of a body is sent in one write with the head. Copies of a long body would fill the heap. */
+    private static final int BYTES_WITH_HEAD = 1 << 20;
+
     private final Store store;
     private final URI endpoint;
     private final String method;
@@ -118,9 +121,11 @@ public final class RawRequest {
             OutputStream out = socket.getOutputStream();
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             bytes.write(head().getBytes(StandardCharsets.UTF_8));
-            bytes.write(body);
+            int first = Math.min(body.length, BYTES_WITH_HEAD);
+            bytes.write(body, 0, first);
             try {
                 out.write(bytes.toByteArray());
+                out.write(body, first, body.length - first);
                 out.flush();
             } catch (IOException e) {
                 // The server may answer and close before it has read everything.
