@@ -107,7 +107,9 @@ public final class NamedValue<T, X extends Exception> {
 
     private <E extends Exception> Stored<T> apply(Change<T, E, X> change, boolean alwaysWrite)
             throws E, RefusedException, X {
-        return group.<Stored<T>, E>compareAndSet(() -> {
+        // Only a conflict of this write is repeated. SystemGroupCalls.compareAndSet would also repeat a change that has
+        // refused.
+        for (int attempt = 0; attempt < SystemGroupCalls.MAX_ATTEMPTS; attempt++) {
             Stored<T> current = read();
             T next = change.apply(current.value());
             if (!alwaysWrite && next.equals(current.value())) {
@@ -116,8 +118,8 @@ public final class NamedValue<T, X extends Exception> {
             if (replace(current.revision(), next)) {
                 return new Stored<>(current.revision() + 1, next);
             }
-            throw new RefusedException(Refusal.STALE_EPOCH, name + " keeps changing");
-        });
+        }
+        throw new RefusedException(Refusal.STALE_EPOCH, name + " keeps changing");
     }
 
     /** Writes a value in place of this revision. Returns false if another revision is stored. */
