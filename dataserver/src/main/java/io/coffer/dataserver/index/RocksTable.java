@@ -162,6 +162,9 @@ final class RocksTable implements IndexTable {
 
     @Override
     public void flush() throws IndexException {
+        // An empty write fails until RocksDB has recovered from a full disk. A flush fails too, but also spoils the
+        // next attempt to recover.
+        write(List.of());
         begin();
         try (FlushOptions flush = new FlushOptions().setWaitForFlush(true)) {
             database.flush(flush);
