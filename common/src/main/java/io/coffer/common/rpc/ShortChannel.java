@@ -1,9 +1,10 @@
 package io.coffer.common.rpc;
 
 import io.coffer.common.config.HostPort;
+import io.coffer.common.net.EventLoops;
 import io.grpc.ChannelCredentials;
-import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
 import java.time.Duration;
 
 /**
@@ -19,7 +20,8 @@ record ShortChannel(ManagedChannel channel) implements AutoCloseable {
     private static final int MAX_ANSWER_BYTES = 64 << 10;
 
     static ShortChannel open(HostPort server, ChannelCredentials credentials) {
-        return new ShortChannel(Grpc.newChannelBuilderForAddress(server.host(), server.port(), credentials)
+        return new ShortChannel(EventLoops.CONTROL
+                .carry(NettyChannelBuilder.forAddress(server.host(), server.port(), credentials))
                 .maxInboundMessageSize(MAX_ANSWER_BYTES)
                 .build());
     }

@@ -4,18 +4,17 @@ import io.coffer.common.chunk.wire.ChunkTransport;
 import io.coffer.common.chunk.wire.FrameDecoder;
 import io.coffer.common.chunk.wire.FrameEncoder;
 import io.coffer.common.chunk.wire.FrameType;
-import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.net.EventLoops;
 import io.coffer.dataserver.chunk.LocalChunkStore;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
@@ -49,10 +48,8 @@ public final class ChunkServer implements AutoCloseable, Measured {
 
     private static final long HANDSHAKE_MILLIS = 5000;
     private static final long POLL_MILLIS = 10;
-    private static final long CLOSE_MILLIS = 2000;
 
     private final ChunkService service;
-    private final EventLoopGroup eventLoops;
     private final Set<ServerConnection> connections = ConcurrentHashMap.newKeySet();
 
     /** The channels of all connections. One that is accepted during the shutdown is closed too. */
@@ -74,14 +71,12 @@ public final class ChunkServer implements AutoCloseable, Measured {
                 "Bytes read that are on their way to callers",
                 service.reading()::used);
         metrics.gauge("coffer.chunks.read.budget.bytes", "The limit of memory for reads", service.options()::readBytes);
-        this.eventLoops =
-                ChunkTransport.BEST.eventLoops(service.options().eventLoops(), new NamedThreads("chunk-server"));
         boolean bound = false;
         int answers = Math.toIntExact(service.options().readBytesPerConnection() + MAX_ANSWER_BYTES);
         try {
             var binding = new ServerBootstrap()
-                    .group(eventLoops)
-                    .channel(ChunkTransport.BEST.server())
+                    .group(EventLoops.CHUNKS.group())
+                    .channel(EventLoops.CHUNKS.transport().server())
                     .option(ChannelOption.SO_BACKLOG, BACKLOG)
                     .option(ChannelOption.SO_REUSEADDR, true)
                     .childOption(ChannelOption.TCP_NODELAY, true)
@@ -99,7 +94,6 @@ public final class ChunkServer implements AutoCloseable, Measured {
             bound = true;
         } finally {
             if (!bound) {
-                stopLoops();
                 service.threads().close();
             }
         }
@@ -209,14 +203,7 @@ public final class ChunkServer implements AutoCloseable, Measured {
     @Override
     public void close() {
         listening.close().awaitUninterruptibly();
-        // An event loop that is shut down may end without closing its channels, and then nobody would hear of their
-        // end.
-        channels.close().awaitUninterruptibly(CLOSE_MILLIS);
-        stopLoops();
+        EventLoops.CHUNKS.close(channels);
         service.threads().close();
-    }
-
-    private void stopLoops() {
-        eventLoops.shutdownGracefully(0, CLOSE_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly(2 * CLOSE_MILLIS);
     }
 }

@@ -1,6 +1,5 @@
 package io.coffer.dataserver.rpc;
 
-import io.coffer.common.chunk.wire.ChunkTransport;
 import io.coffer.common.unit.MemoryBudget;
 import java.time.Duration;
 
@@ -15,7 +14,6 @@ import java.time.Duration;
  * @param maxStreamsPerConnection requests of one caller
  * @param maxStreams requests of all callers
  * @param threadsPerDisk that read, and as many that write: as many calls as a disk gets at a time
- * @param eventLoops threads that read and write sockets
  * @param silence after which a connection is closed
  */
 public record ChunkServerOptions(
@@ -27,7 +25,6 @@ public record ChunkServerOptions(
         int maxStreamsPerConnection,
         int maxStreams,
         int threadsPerDisk,
-        int eventLoops,
         Duration silence) {
 
     public static final ChunkServerOptions DEFAULT = new ChunkServerOptions(
@@ -39,6 +36,5 @@ public record ChunkServerOptions(
             4096,
             16_384,
             8,
-            ChunkTransport.defaultEventLoops(),
             Duration.ofSeconds(10));
 }

@@ -145,16 +145,7 @@ final class HungDiskTest {
         hang(Attempt.Operation.WRITE);
         int windows = 16;
         ChunkServerOptions options = new ChunkServerOptions(
-                CHUNK_BYTES,
-                (long) windows * CHUNK_BYTES,
-                4 << 20,
-                1 << 20,
-                10,
-                100,
-                100,
-                2,
-                1,
-                Duration.ofSeconds(10));
+                CHUNK_BYTES, (long) windows * CHUNK_BYTES, 4 << 20, 1 << 20, 10, 100, 100, 2, Duration.ofSeconds(10));
         try (Wire wire = Wire.to(both, null, Wire.IMPATIENT, options)) {
             ChunkStore chunks = wire.chunks();
             callAtOnce(2 * windows, i -> write(chunks, hung, 1000 + i));
@@ -175,7 +166,7 @@ final class HungDiskTest {
     @ValueSource(ints = {5_000, 70_000, 100_000, 3 * OpenStore.LONG_WRITE_BYTES})
     void theEventLoopWaitsForNoKindOfWrite(int length) throws Exception {
         ChunkServerOptions oneLoop =
-                new ChunkServerOptions(1 << 20, 8 << 20, 4 << 20, 1 << 20, 10, 100, 100, 2, 1, Duration.ofSeconds(10));
+                new ChunkServerOptions(1 << 20, 8 << 20, 4 << 20, 1 << 20, 10, 100, 100, 2, Duration.ofSeconds(10));
         try (Wire wire = Wire.to(both, null, ChunkClientOptions.DEFAULT, oneLoop)) {
             ChunkStore chunks = wire.chunks();
             FaultRule hangs = hang(Attempt.Operation.WRITE);
@@ -197,7 +188,7 @@ final class HungDiskTest {
         hang(Attempt.Operation.READ);
         int streams = 20;
         ChunkServerOptions options = new ChunkServerOptions(
-                CHUNK_BYTES, 4 << 20, 4 << 20, 1 << 20, 10, streams, 100, 2, 1, Duration.ofSeconds(10));
+                CHUNK_BYTES, 4 << 20, 4 << 20, 1 << 20, 10, streams, 100, 2, Duration.ofSeconds(10));
         try (Wire wire = Wire.to(both, null, Wire.IMPATIENT, options)) {
             ChunkStore chunks = wire.chunks();
             callAtOnce(streams, i -> chunks.read(hung.address(i % CHUNKS), 0, ByteBuffer.allocate(CHUNK_BYTES)));

@@ -131,7 +131,7 @@ final class RemoteFaultTest {
         AtomicBoolean frozen = new AtomicBoolean();
         put(store.store, store.address(1), OpenStore.bytes(1, 1000));
         Duration minute = Duration.ofMinutes(1);
-        ChunkClientOptions patient = new ChunkClientOptions(minute, minute, minute, 1, 1, false);
+        ChunkClientOptions patient = new ChunkClientOptions(minute, minute, minute, 1, false);
         try (Wire wire = Wire.to(store.store, null, patient, ChunkServerOptions.DEFAULT);
                 Relay relay = new Relay(wire.server.address(), (number, toServer, frame) -> {
                     if (frozen.get()) {
@@ -270,7 +270,7 @@ final class RemoteFaultTest {
         CountDownLatch fast = new CountDownLatch(1);
         int window = 128 << 10;
         ChunkServerOptions options =
-                new ChunkServerOptions(window, 1 << 20, 4 << 20, 1 << 20, 10, 10, 20, 2, 1, Duration.ofSeconds(10));
+                new ChunkServerOptions(window, 1 << 20, 4 << 20, 1 << 20, 10, 10, 20, 2, Duration.ofSeconds(10));
         try (Wire wire = Wire.to(store.store, null, Wire.IMPATIENT, options)) {
             ChunkStore chunks = wire.chunks();
             byte[] bytes = OpenStore.bytes(2, 900_000);
@@ -295,7 +295,7 @@ final class RemoteFaultTest {
         int window = 128 << 10;
         byte[] bytes = OpenStore.bytes(1, 500_000);
         ChunkServerOptions options =
-                new ChunkServerOptions(window, window, 4 << 20, 1 << 20, 10, 100, 100, 2, 1, Duration.ofSeconds(10));
+                new ChunkServerOptions(window, window, 4 << 20, 1 << 20, 10, 100, 100, 2, Duration.ofSeconds(10));
         try (Wire wire = Wire.to(store.store, null, Wire.IMPATIENT, options);
                 ChunkWriter slow = wire.chunks().create(OpenStore.descriptor(store.address(1), bytes.length))) {
             slow.write(ByteBuffer.wrap(bytes, 0, 100));
@@ -315,7 +315,7 @@ final class RemoteFaultTest {
     void aFullServerRefusesAndHoldsNoMoreThanItMay() throws Exception {
         int window = 128 << 10;
         ChunkServerOptions options =
-                new ChunkServerOptions(window, 3L * window, 4 << 20, 1 << 20, 10, 100, 100, 2, 1, Duration.ofHours(1));
+                new ChunkServerOptions(window, 3L * window, 4 << 20, 1 << 20, 10, 100, 100, 2, Duration.ofHours(1));
         try (Wire wire = Wire.to(store.store, null, Wire.IMPATIENT, options)) {
             ChunkStore chunks = wire.chunks();
             List<ChunkWriter> writers = new ArrayList<>();
@@ -340,7 +340,7 @@ final class RemoteFaultTest {
         CountDownLatch taking = new CountDownLatch(1);
         int perConnection = 512 << 10;
         ChunkServerOptions options = new ChunkServerOptions(
-                1 << 20, 4 << 20, 2L * perConnection, perConnection, 10, 100, 100, 2, 1, Duration.ofSeconds(10));
+                1 << 20, 4 << 20, 2L * perConnection, perConnection, 10, 100, 100, 2, Duration.ofSeconds(10));
         try (Wire slow = Wire.to(store.store, null, Wire.IMPATIENT, options);
                 Relay relay = new Relay(slow.server.address(), (number, toServer, frame) -> {
                     if (frame[3] == READ_DATA) {

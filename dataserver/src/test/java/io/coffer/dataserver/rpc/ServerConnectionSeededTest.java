@@ -191,7 +191,6 @@ final class ServerConnectionSeededTest {
                 usual.maxStreamsPerConnection(),
                 usual.maxStreams(),
                 usual.threadsPerDisk(),
-                usual.eventLoops(),
                 Duration.ofHours(1));
         try (OpenStore store = OpenStore.on(new CrashableFileSystem());
                 Wire wire = Wire.to(store.store, null, ChunkClientOptions.DEFAULT, patient);

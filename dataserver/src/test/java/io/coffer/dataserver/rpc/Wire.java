@@ -27,7 +27,7 @@ final class Wire implements AutoCloseable {
 
     /** Short, where tests wait for what doesn't come. */
     static final ChunkClientOptions IMPATIENT =
-            new ChunkClientOptions(Duration.ofSeconds(2), Duration.ofSeconds(2), Duration.ofSeconds(4), 1, 1, false);
+            new ChunkClientOptions(Duration.ofSeconds(2), Duration.ofSeconds(2), Duration.ofSeconds(4), 1, false);
 
     private static final Queue<String> LEAKS = new ConcurrentLinkedQueue<>();
 

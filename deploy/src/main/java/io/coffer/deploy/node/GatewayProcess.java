@@ -8,6 +8,7 @@ import io.coffer.common.config.HostPort;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.remote.HeartbeatSender;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
+import io.coffer.common.net.EventLoops;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
@@ -24,7 +25,6 @@ import io.coffer.deploy.role.GatewayEndpoints;
 import io.coffer.deploy.role.GatewayRole;
 import io.coffer.deploy.role.KeyChecks;
 import io.coffer.deploy.role.RoleContext;
-import io.coffer.gateway.core.http.EventLoops;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
 import java.io.IOException;
@@ -67,9 +67,11 @@ public final class GatewayProcess implements RoleProcess {
                     JoinedNode.join(config.node(), Node.Role.GATEWAY, List.of(reachedAt.host()), environment, random));
             // Thread wake-ups dominate a small read, so the same threads serve the client and the metaserver
             // connection.
-            EventLoops loops = resources.add(EventLoops.start("s3"));
             RemoteMetadataClient metadata = resources.add(new RemoteMetadataClient(
-                    node.connector(loops), node.seeds(), RemoteMetadataClient.Settings.DEFAULT, Ticker.SYSTEM));
+                    JoinedNode.connector(node.tls(), EventLoops.CLIENTS),
+                    node.seeds(),
+                    RemoteMetadataClient.Settings.DEFAULT,
+                    Ticker.SYSTEM));
             node.follow(metadata.watch()::current);
             ClusterVersion.requireKnown(metadata);
             ClusterClock clock = node.clock();
@@ -115,7 +117,7 @@ public final class GatewayProcess implements RoleProcess {
             RegionCheck.check(Switches.of(config.switches()).get(Switch.REGION), metadata);
             RootAccountKey.ensure(role.gateway(), metadata, environment.variables());
             resources.add(context.scheduler().connect(metadata, context.node()));
-            this.endpoints = role.listen(node.keys(), loops, UnaryOperator.identity());
+            this.endpoints = role.listen(node.keys(), UnaryOperator.identity());
             metadata.watch()
                     .listen(new RestoreWatch(
                             node.identity().node(), metadata.watch().current(), end));

@@ -12,6 +12,7 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.remote.Connector;
+import io.coffer.common.net.EventLoops;
 import io.coffer.common.relay.RelayClient;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.CertificateRenewal;
@@ -31,9 +32,7 @@ import io.coffer.deploy.observe.ServiceStatus;
 import io.coffer.deploy.role.CloseStack;
 import io.coffer.deploy.role.GatewayRole;
 import io.coffer.deploy.role.RoleContext;
-import io.coffer.gateway.core.http.EventLoops;
 import io.coffer.gateway.store.kms.RootKeys;
-import io.grpc.Grpc;
 import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -240,14 +239,11 @@ final class JoinedNode implements AutoCloseable {
     }
 
     static Connector connector(ClusterTls tls) {
-        return address -> Grpc.newChannelBuilder(address, tls.channel(Node.Role.METASERVER));
+        return connector(tls, EventLoops.CONTROL);
     }
 
-    /** The same, on threads that others use too. */
-    Connector connector(EventLoops loops) {
-        return address -> NettyChannelBuilder.forTarget(address, tls.channel(Node.Role.METASERVER))
-                .eventLoopGroup(loops.group())
-                .channelType(loops.client());
+    static Connector connector(ClusterTls tls, EventLoops loops) {
+        return address -> loops.carry(NettyChannelBuilder.forTarget(address, tls.channel(Node.Role.METASERVER)));
     }
 
     /** Creates the context of this node's roles. */

@@ -21,7 +21,7 @@ public final class Endpoints {
 
     private Endpoints() {}
 
-    /** Opens an admin endpoint with its own threads. It serves HTTPS if there is a certificate. */
+    /** Opens an admin endpoint. It serves HTTPS if there is a certificate. */
     public static HttpServer listenAdmin(
             RoleContext context,
             HostPort address,

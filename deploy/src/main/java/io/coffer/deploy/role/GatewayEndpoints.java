@@ -2,12 +2,12 @@ package io.coffer.deploy.role;
 
 import io.coffer.common.config.HostPort;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.net.EventLoops;
 import io.coffer.deploy.config.ProxyRanges;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.config.StartException;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.api.swift.SwiftSettings;
-import io.coffer.gateway.core.http.EventLoops;
 import io.coffer.gateway.core.http.ExchangeHandler;
 import io.coffer.gateway.core.http.HttpLimits;
 import io.coffer.gateway.core.http.HttpServer;
@@ -44,10 +44,9 @@ public final class GatewayEndpoints {
      * The dependencies of the endpoints.
      *
      * @param keys the directory for a self-signed certificate
-     * @param loops the threads of the S3 and site endpoints
      * @param sftp the address at which SFTP is already served
      */
-    record Parts(Gateway gateway, FileSystem keys, EventLoops loops, RoleContext context, Optional<HostPort> sftp) {}
+    record Parts(Gateway gateway, FileSystem keys, RoleContext context, Optional<HostPort> sftp) {}
 
     GatewayEndpoints(
             ServerConfig.S3 config,
@@ -205,7 +204,7 @@ public final class GatewayEndpoints {
                 config.forwarded().before(handler),
                 parts.gateway().protocolErrors(),
                 parts.context().time(),
-                parts.loops());
+                EventLoops.CLIENTS);
         return Endpoints.register(parts.context(), name, server);
     }
 

@@ -17,7 +17,6 @@ import io.coffer.gateway.Gateway;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.core.audit.AuditTrail;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.http.EventLoops;
 import io.coffer.gateway.core.http.HttpServer;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
@@ -151,7 +150,7 @@ public final class GatewayRole {
      * @param keys the directory for a self-signed certificate
      * @param homeWriters wraps each resource that writes to the home directory when it closes, so that the process can limit the wait for that disk
      */
-    public GatewayEndpoints listen(FileSystem keys, EventLoops loops, UnaryOperator<AutoCloseable> homeWriters)
+    public GatewayEndpoints listen(FileSystem keys, UnaryOperator<AutoCloseable> homeWriters)
             throws IOException, StartException {
         CloseStack resources = context.resources();
         context.metrics().observe(buffers);
@@ -165,11 +164,7 @@ public final class GatewayRole {
                 settings.tls(),
                 settings.swift(),
                 new GatewayEndpoints.Parts(
-                        gateway,
-                        keys,
-                        loops,
-                        context,
-                        SftpEndpoint.open(settings.sftp(), gateway, clusterKey, context)));
+                        gateway, keys, context, SftpEndpoint.open(settings.sftp(), gateway, clusterKey, context)));
     }
 
     /** Logs the settings that an operator should know about. */

@@ -27,7 +27,6 @@ import io.coffer.deploy.role.GatewayEndpoints;
 import io.coffer.deploy.role.GatewayRole;
 import io.coffer.deploy.role.MetaserverRole;
 import io.coffer.deploy.role.RoleContext;
-import io.coffer.gateway.core.http.EventLoops;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.MetaServerConfig;
@@ -208,8 +207,7 @@ public final class CofferServer implements AutoCloseable {
             resources.add(MetadataMarks.start(meta, directories.all()));
             directories.founded();
             metaserver.startBackups(gateway, paths, storeKeys::belongings);
-            this.endpoints = gateway.listen(
-                    storeKeys.files(), resources.add(EventLoops.start("s3")), HungDirectory::withDeadline);
+            this.endpoints = gateway.listen(storeKeys.files(), HungDirectory::withDeadline);
             declared.apply(context, gateway.gateway(), key);
             gateway.logStartNotes();
             started = true;

@@ -2,6 +2,7 @@ package io.coffer.metaserver.rpc;
 
 import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.metadata.remote.MetadataGrpcLimits;
+import io.coffer.common.net.EventLoops;
 import io.coffer.proto.rpc.GroupsGrpc;
 import io.coffer.proto.rpc.ImagesGrpc;
 import io.coffer.proto.rpc.MetadataGrpc;
@@ -45,7 +46,7 @@ public final class MetadataEndpoint implements Closeable {
         ExecutorService groupCalls = Executors.newCachedThreadPool(new NamedThreads("group-calls"));
         services.forEach(builder::addService);
         if (builder instanceof NettyServerBuilder netty) {
-            netty.flowControlWindow(MetadataGrpcLimits.WINDOW_BYTES);
+            EventLoops.CONTROL.carry(netty).flowControlWindow(MetadataGrpcLimits.WINDOW_BYTES);
         }
         Server server = builder.executor(calls)
                 .callExecutor(new ServerCallExecutorSupplier() {

@@ -6,6 +6,7 @@ import io.coffer.common.chunk.wire.ChunkTransport;
 import io.coffer.common.chunk.wire.FrameDecoder;
 import io.coffer.common.chunk.wire.FrameEncoder;
 import io.coffer.common.chunk.wire.FrameType;
+import io.coffer.common.net.EventLoops;
 import io.coffer.common.rpc.PeerIdentity;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -19,7 +20,6 @@ import java.net.InetSocketAddress;
 import java.security.cert.CertificateException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
@@ -137,11 +137,7 @@ final class PeerLink {
         failures++;
         lastFailure = why;
         retryNanos = System.nanoTime() + backoff;
-        try {
-            client.eventLoops().schedule(this::retry, backoff, TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("no more attempts to reach node {}: the client is closed", peer);
-        }
+        EventLoops.CHUNKS.group().schedule(this::retry, backoff, TimeUnit.NANOSECONDS);
     }
 
     private void retry() {
@@ -162,8 +158,8 @@ final class PeerLink {
             return;
         }
         ChannelFuture connecting = new Bootstrap()
-                .group(client.eventLoops())
-                .channel(ChunkTransport.BEST.client())
+                .group(EventLoops.CHUNKS.group())
+                .channel(EventLoops.CHUNKS.transport().client())
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) ChunkClientLimits.CONNECT_TIMEOUT.toMillis())
                 .option(ChannelOption.ALLOCATOR, ChunkTransport.ALLOCATOR)

@@ -21,6 +21,7 @@ import io.coffer.common.hardware.HardwareReport;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.net.EventLoops;
 import io.coffer.common.trace.Work;
 import io.coffer.proto.rpc.ChunkMessages;
 import java.nio.ByteBuffer;
@@ -55,7 +56,7 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
                 .limit(client.options().bulkConnections())
                 .toList();
         this.local = new LocalReads(peer);
-        this.ticking = client.eventLoops().scheduleWithFixedDelay(local::tick, 1, 1, TimeUnit.SECONDS);
+        this.ticking = EventLoops.CHUNKS.group().scheduleWithFixedDelay(local::tick, 1, 1, TimeUnit.SECONDS);
     }
 
     /** Bytes read so far out of the files of a dataserver on this host. */

@@ -2,6 +2,7 @@ package io.coffer.gateway.core.http;
 
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.net.EventLoops;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PoolArenaMetric;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -75,7 +76,6 @@ public final class HttpServer implements AutoCloseable, Measured {
     private final ChannelGroup refused = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE);
 
     private final EventLoops loops;
-    private final boolean owned;
     private final List<Channel> listening = new ArrayList<>();
     private final List<Port> ports = new ArrayList<>();
     private final Future<?> checking;
@@ -84,7 +84,7 @@ public final class HttpServer implements AutoCloseable, Measured {
     private final BooleanSupplier shortOfMemory;
 
     /**
-     * @param name the name of the server's threads
+     * @param name the server's name in the log
      * @param ports at least one
      * @param tls the certificates of the secure ports; empty if there are none
      * @param proxies the addresses of load balancers, which say by the PROXY protocol whose connections they are
@@ -131,41 +131,36 @@ public final class HttpServer implements AutoCloseable, Measured {
     public record Port(InetSocketAddress address, boolean secure) {}
 
     /**
-     * A server with threads of its own.
+     * A server for little traffic, on {@link EventLoops#CONTROL}.
      *
      * @throws IOException if the port can't be had, or the certificate is none
      */
     public HttpServer(Settings settings, ExchangeHandler handler, HttpErrorRenderer errors, InstantSource clock)
             throws IOException {
-        this(settings, handler, errors, clock, Thread::startVirtualThread, EventLoops.start(settings.name()), true);
+        this(settings, handler, errors, clock, EventLoops.CONTROL);
     }
 
     /**
-     * A server on threads that others use too, and that outlive it.
+     * A server on the given loops.
      *
      * @throws IOException if the port can't be had, or the certificate is none
      */
     public HttpServer(
             Settings settings, ExchangeHandler handler, HttpErrorRenderer errors, InstantSource clock, EventLoops loops)
             throws IOException {
-        this(settings, handler, errors, clock, Thread::startVirtualThread, loops, false);
+        this(settings, handler, errors, clock, Thread::startVirtualThread, loops);
     }
 
-    /**
-     * @param requests runs one request each on a thread that may block
-     * @param owned whether the loops end with the server
-     */
+    /** @param requests runs one request each on a thread that may block */
     HttpServer(
             Settings settings,
             ExchangeHandler handler,
             HttpErrorRenderer errors,
             InstantSource clock,
             Executor requests,
-            EventLoops loops,
-            boolean owned)
+            EventLoops loops)
             throws IOException {
         this.loops = loops;
-        this.owned = owned;
         this.context = new ServerContext(
                 settings.limits(),
                 handler,
@@ -406,9 +401,6 @@ public final class HttpServer implements AutoCloseable, Measured {
     }
 
     private void release() {
-        if (owned) {
-            loops.close();
-        }
         if (tls != null) {
             tls.close();
         }

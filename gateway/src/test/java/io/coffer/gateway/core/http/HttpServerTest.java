@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.net.EventLoops;
+import io.coffer.common.net.Transport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -260,7 +262,7 @@ class HttpServerTest {
 
     @Test
     void oneOfTwoServersOnTheSameThreadsClosesAlone() throws Exception {
-        EventLoops loops = EventLoops.start("shared");
+        EventLoops loops = EventLoops.CLIENTS;
         try (HttpServer stays = on(loops);
                 HttpServer goes = on(loops);
                 RawClient before = RawClient.connect(goes.address().getPort())) {
@@ -269,10 +271,7 @@ class HttpServerTest {
             try (RawClient client = RawClient.connect(stays.address().getPort())) {
                 assertThat(client.get("/").text()).isEqualTo("GET / ");
             }
-        } finally {
-            loops.close();
         }
-        assertThat(loops.group().isTerminated()).isTrue();
     }
 
     private static HttpServer on(EventLoops loops) throws IOException {

@@ -7,6 +7,7 @@ import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.net.Transport;
 import io.netty.util.ReferenceCountUtil;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -3,6 +3,8 @@ package io.coffer.gateway.core.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.net.EventLoops;
+import io.coffer.common.net.Transport;
 import io.netty.buffer.ByteBufUtil;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** A server on a free port of the loopback; closing it checks that nothing is left of it. */
@@ -28,9 +31,11 @@ final class RunningServer implements AutoCloseable {
     }
 
     private final HttpServer server;
+    private final EventLoops loops;
 
-    private RunningServer(HttpServer server) {
+    private RunningServer(HttpServer server, EventLoops loops) {
         this.server = server;
+        this.loops = loops;
     }
 
     static RunningServer of(ExchangeHandler handler) throws IOException {
@@ -75,14 +80,9 @@ final class RunningServer implements AutoCloseable {
     static RunningServer of(
             HttpServer.Settings settings, ExchangeHandler handler, Transport transport, Executor requests, int loops)
             throws IOException {
-        return new RunningServer(new HttpServer(
-                settings,
-                handler,
-                HttpErrorRenderer.PLAIN_TEXT,
-                CLOCK,
-                requests,
-                new EventLoops("http-test", loops, transport),
-                true));
+        EventLoops own = new EventLoops("http-test", loops, transport);
+        return new RunningServer(
+                new HttpServer(settings, handler, HttpErrorRenderer.PLAIN_TEXT, CLOCK, requests, own), own);
     }
 
     HttpServer server() {
@@ -109,6 +109,7 @@ final class RunningServer implements AutoCloseable {
     @Override
     public void close() {
         server.close(Duration.ofSeconds(5));
+        loops.group().shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
         assertThat(server.activeBuffers()).as("buffers that were not released").isZero();
         assertThat(server.waitingBodyBytes()).isZero();
         assertThat(server.counters().connections.get()).isZero();

@@ -1,5 +1,7 @@
 package io.coffer.gateway.core.http;
 
+import io.coffer.common.net.EventLoops;
+import io.coffer.common.net.Transport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -67,8 +69,7 @@ final class ThreadsBench {
                 HttpErrorRenderer.PLAIN_TEXT,
                 InstantSource.system(),
                 requests,
-                new EventLoops("bench", loops, Transport.best()),
-                true);
+                new EventLoops("bench", loops, Transport.best()));
         System.out.println("ready " + server.address());
         Thread.currentThread().join();
     }

@@ -1,4 +1,4 @@
-package io.coffer.gateway.core.http;
+package io.coffer.common.net;
 
 import io.netty.channel.IoHandle;
 import io.netty.channel.IoHandler;

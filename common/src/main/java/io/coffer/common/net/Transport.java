@@ -1,4 +1,4 @@
-package io.coffer.gateway.core.http;
+package io.coffer.common.net;
 
 import io.netty.channel.Channel;
 import io.netty.channel.IoHandlerFactory;
@@ -11,9 +11,9 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 
 /** Selects the socket transport: epoll if its native library loads, and otherwise the JDK's selector. */
-record Transport(
+public record Transport(
         String name, IoHandlerFactory io, Class<? extends Channel> client, Class<? extends ServerChannel> server) {
-    static Transport best() {
+    public static Transport best() {
         return Epoll.isAvailable()
                 ? new Transport(
                         "epoll",
@@ -23,7 +23,7 @@ record Transport(
                 : nio();
     }
 
-    static Transport nio() {
+    public static Transport nio() {
         return new Transport("nio", NioIoHandler.newFactory(), NioSocketChannel.class, NioServerSocketChannel.class);
     }
 }
