@@ -36,7 +36,6 @@ final class BackgroundThreadsTest {
                 isOfThread(use, "sleep") || use.getTarget().getFullName().matches(".*\\.(sleep|parkNanos)\\(.*")));
         assertThat(found)
                 .containsExactlyInAnyOrder(
-                        "JobThread",
                         "ClusterMapWatch", // It and the next four are the machinery below the jobs.
                         "HeartbeatSender",
                         "RaftNode",

@@ -1,11 +1,12 @@
 package io.coffer.common.job;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.id.GroupId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -37,7 +38,7 @@ public final class Job {
     LongSupplier units = () -> 0;
     long unitsPerSecond = Long.MAX_VALUE;
     IntSupplier restFactor = () -> 0;
-    Semaphore signal = new Semaphore(0);
+    final List<Signal> wakers = new ArrayList<>();
     boolean interruptible = true;
 
     /** Null if closing waits as long as the step takes. */
@@ -177,10 +178,10 @@ public final class Job {
         return this;
     }
 
-    /** A permit ends the delay between two passes. */
+    /** The signal ends the delay between two passes. If it is raised during a pass, another one follows at once. */
     @CanIgnoreReturnValue
-    public Job wokenBy(Semaphore permits) {
-        signal = permits;
+    public Job wokenBy(Signal signal) {
+        wakers.add(signal);
         return this;
     }
 

@@ -87,6 +87,10 @@ final class JobRunner {
             schedule(retry);
             return retry;
         }
+        return untilDue();
+    }
+
+    Duration untilDue() {
         Duration left = Duration.ofNanos(Math.max(0, dueNanos - ticker.nanos()));
         return cursors == null ? left : shorter(left, POLL);
     }

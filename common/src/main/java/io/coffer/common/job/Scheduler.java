@@ -15,7 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the background jobs of one process. Each job has its own thread, so a job that blocks delays no other. The part that starts a job also
+ * Runs the background jobs of one process. A job that blocks delays no other. The part that starts a job also
  * closes it, which keeps the order of a shutdown with the wiring. Thread-safe.
  */
 public final class Scheduler implements Measured {
@@ -74,18 +74,18 @@ public final class Scheduler implements Measured {
     }
 
     public Running start(List<Job> jobs) {
-        List<JobThread> threads = jobs.stream()
-                .map(job -> new JobThread(new JobRunner(job, ticker, clock, () -> store)))
+        List<ScheduledJob> started = jobs.stream()
+                .map(job -> new ScheduledJob(new JobRunner(job, ticker, clock, () -> store)))
                 .toList();
-        for (JobThread thread : threads) {
-            runners.add(thread.runner);
-            thread.start();
+        for (ScheduledJob job : started) {
+            runners.add(job.runner);
+            job.start();
         }
         return () -> {
-            threads.forEach(JobThread::stop);
-            for (JobThread thread : threads) {
-                thread.awaitEnd();
-                runners.remove(thread.runner);
+            started.forEach(ScheduledJob::stop);
+            for (ScheduledJob job : started) {
+                job.awaitEnd();
+                runners.remove(job.runner);
             }
         };
     }

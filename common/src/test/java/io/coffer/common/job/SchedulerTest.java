@@ -3,6 +3,7 @@ package io.coffer.common.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import java.time.Duration;
@@ -30,7 +31,7 @@ final class SchedulerTest {
     @Test
     void aHangingJobDelaysNeitherAnotherJobNorClosing() throws Exception {
         Semaphore disk = new Semaphore(0);
-        Semaphore signal = new Semaphore(0);
+        Signal signal = new Signal();
         AtomicInteger passes = new AtomicInteger();
         Job hanging = once(JobKind.METADATA_COPIES, () -> {
             began.countDown();
@@ -40,7 +41,7 @@ final class SchedulerTest {
                 hanging.abandonedAfter(Duration.ZERO),
                 Job.every(JobKind.REWRAP, NEVER, passes::incrementAndGet).wokenBy(signal));
         began.await();
-        signal.release();
+        signal.raise();
         await().until(() -> scheduler.metrics().value("coffer.job.runs", "name", "rewrap") == 1);
         assertThat(scheduler.metrics().value("coffer.job.failures", "name", "rewrap"))
                 .isZero();

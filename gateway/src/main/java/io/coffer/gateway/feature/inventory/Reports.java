@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.inventory;
 
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Step;
@@ -18,7 +19,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongPredicate;
 import org.slf4j.Logger;
@@ -45,7 +45,7 @@ final class Reports implements AutoCloseable {
     private final InventoryCounts counts;
     private final GatewayShare.Source share;
     private final InstantSource clock;
-    private final Semaphore signal = new Semaphore(0);
+    private final Signal signal = new Signal();
     private final AtomicBoolean woken = new AtomicBoolean(true);
     private final Deque<Due> waiting = new ArrayDeque<>();
     private final Deque<Report> running = new ArrayDeque<>();
@@ -79,7 +79,7 @@ final class Reports implements AutoCloseable {
     /** Any thread may ask for a search now. */
     void wake() {
         woken.set(true);
-        signal.release();
+        signal.raise();
     }
 
     Step.Progress step() throws RequestException {

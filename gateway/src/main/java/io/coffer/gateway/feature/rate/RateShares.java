@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.rate;
 
 import io.coffer.common.cluster.Node;
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Step;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +53,7 @@ public final class RateShares implements Throttle.Source, Measured {
     /** The limits of {@link #ofBandwidth}, by holder. */
     private final Map<String, RateLimit> bandwidths = new ConcurrentHashMap<>();
 
-    private final Semaphore wake = new Semaphore(0);
+    private final Signal wake = new Signal();
 
     /** A metaserver has these classes for its admin API, but is no coordinator. */
     private volatile boolean isGateway;
@@ -143,7 +143,7 @@ public final class RateShares implements Throttle.Source, Measured {
         if (!active.contains(share)) {
             share.reset(limit, perSecond);
             active.add(share);
-            wake.release();
+            wake.raise();
         }
         return share.throttle;
     }
@@ -172,7 +172,7 @@ public final class RateShares implements Throttle.Source, Measured {
     }
 
     Step.Progress round() {
-        wake.drainPermits();
+
         long now = ticker.nanos();
         double seconds = wasIdle ? 0 : (now - reportedNanos) / 1e9;
         reportedNanos = now;

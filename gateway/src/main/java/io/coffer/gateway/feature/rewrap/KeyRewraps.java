@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.rewrap;
 
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.job.Job;
 import io.coffer.common.metadata.encryption.KeyRewrap;
@@ -16,7 +17,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -28,7 +28,7 @@ public final class KeyRewraps {
     private final RewrapDocument document;
 
     /** Released when there is something to do. */
-    private final Semaphore asked = new Semaphore(0);
+    private final Signal asked = new Signal();
 
     private final LongAdder scanned;
     private final LongAdder renewed;
@@ -95,7 +95,7 @@ public final class KeyRewraps {
             told.add(begun);
             return all;
         });
-        asked.release();
+        asked.raise();
         return told.getFirst();
     }
 

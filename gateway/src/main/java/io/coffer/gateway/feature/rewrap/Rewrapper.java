@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.rewrap;
 
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobException;
@@ -23,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -56,9 +56,9 @@ final class Rewrapper implements Step {
     /**
      * This driver's id, wake-up signal and counters.
      *
-     * @param asked released when there is something to do
+     * @param asked raised when there is something to do
      */
-    record Self(UUID id, Semaphore asked, LongAdder scanned, LongAdder renewed) {}
+    record Self(UUID id, Signal asked, LongAdder scanned, LongAdder renewed) {}
 
     private record Seen(UUID driver, long beats, long nanos) {}
 

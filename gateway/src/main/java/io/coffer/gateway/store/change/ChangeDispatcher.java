@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.change;
 
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
@@ -34,7 +35,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -144,7 +144,7 @@ public final class ChangeDispatcher {
     /** Has all groups polled at once. */
     public void wake() {
         polls.replaceAll((_, _) -> Poll.now());
-        jobs.forEach(job -> job.signal.release());
+        jobs.forEach(job -> job.signal.raise());
     }
 
     /** Starts the polls that are due, on the threads of the job that asks first. */
@@ -177,7 +177,7 @@ public final class ChangeDispatcher {
         Poll before = polls.put(group, new Poll(busy, began + delay));
         for (ConsumerJob job : jobs) {
             if (job.offer(group, due, now) || (busy && before != null && !before.busy())) {
-                job.signal.release();
+                job.signal.raise();
             }
         }
         for (ChangeLogsReply.Log log : due) {
@@ -227,7 +227,7 @@ public final class ChangeDispatcher {
         private final GatewayShare.Source share;
         private final long holder;
         private final ExecutorService threads;
-        private final Semaphore signal = new Semaphore(0);
+        private final Signal signal = new Signal();
 
         /** The turns that the last poll of each group has found, until the next pass starts them. */
         private final Map<GroupId, List<Work>> found = new ConcurrentHashMap<>();

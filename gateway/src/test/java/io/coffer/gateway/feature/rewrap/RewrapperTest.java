@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Scheduler;
@@ -38,7 +39,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -71,7 +71,8 @@ class RewrapperTest {
             metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), keys, clock, secure, 1_000_000);
     private final KeyRewraps rewraps = new KeyRewraps(parts);
     private final AtomicLong nanos = new AtomicLong();
-    private final Semaphore asked = new Semaphore(0);
+    private final Signal asked = new Signal();
+    private final Scheduler scheduler = new Scheduler(System::nanoTime, WallClock.SYSTEM);
     private final MasterKey key = create();
 
     private MasterKey create() {
@@ -111,12 +112,11 @@ class RewrapperTest {
     }
 
     private Scheduler.Running start() {
-        return new Scheduler(System::nanoTime, WallClock.SYSTEM)
-                .start(Rewrapper.job(
-                        parts,
-                        new RewrapDocument(metadata),
-                        new Rewrapper.Self(new UUID(1, 1), asked, new LongAdder(), new LongAdder()),
-                        nanos::get));
+        return scheduler.start(Rewrapper.job(
+                parts,
+                new RewrapDocument(metadata),
+                new Rewrapper.Self(new UUID(1, 1), asked, new LongAdder(), new LongAdder()),
+                nanos::get));
     }
 
     private KeyRewrap await(KeyRewrap.State state) {
@@ -252,7 +252,7 @@ class RewrapperTest {
                     .hasMessageContaining("disabled");
             keys.setEnabled(key.id(), true);
             rewraps.begin(key.id());
-            asked.release();
+            asked.raise();
             await(KeyRewrap.State.DONE);
         }
         assertAllOpenWith(2);
@@ -264,30 +264,34 @@ class RewrapperTest {
         keys.rotate(key.id());
         KeyRewrap begun = rewraps.begin(key.id()).beat(OTHER, 0);
         storeRewraps(List.of(begun));
-        AtomicInteger looked = new AtomicInteger();
         try (Scheduler.Running rewrapper = start()) {
             assertThat(rewrapper).isNotNull();
+            Awaitility.await().until(() -> steps() > 0);
             KeyRewrap beaten = begun;
             for (int i = 0; i < 5; i++) {
-                look(looked);
+                look();
                 nanos.addAndGet(Limits.LEASE.toNanos() - 1);
                 beaten = beaten.beat(OTHER, 0);
                 storeRewraps(List.of(beaten));
             }
-            look(looked);
+            look();
             assertThat(storedRewraps()).containsExactly(beaten);
             nanos.addAndGet(Limits.LEASE.toNanos() + 1);
-            asked.release();
+            asked.raise();
             assertThat(await(KeyRewrap.State.DONE).driver()).isEqualTo(new UUID(1, 1));
         }
         assertAllOpenWith(2);
     }
 
-    /** Has it look, and waits until it has looked and sleeps again. */
-    private void look(AtomicInteger looked) {
-        looked.incrementAndGet();
-        asked.release();
-        Awaitility.await().until(() -> asked.hasQueuedThreads() && asked.availablePermits() == 0);
+    /** Wakes the job, and waits for its next step. */
+    private void look() {
+        double before = steps();
+        asked.raise();
+        Awaitility.await().pollInterval(Duration.ofMillis(2)).until(() -> steps() > before);
+    }
+
+    private double steps() {
+        return scheduler.metrics().value("coffer.job.runs", "name", "rewrap");
     }
 
     @Test
@@ -304,7 +308,10 @@ class RewrapperTest {
         });
         try (Scheduler.Running rewrapper = start()) {
             assertThat(rewrapper).isNotNull();
-            Awaitility.await().until(() -> questions.get() >= 3 && asked.hasQueuedThreads());
+            Awaitility.await().until(() -> questions.get() >= 3);
+            for (int step = 0; step < 30; step++) {
+                look();
+            }
             assertThat(storedRewraps()).containsExactly(others);
         }
     }

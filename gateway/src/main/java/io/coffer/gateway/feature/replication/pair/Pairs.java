@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.replication.pair;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Step;
@@ -41,7 +42,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +79,7 @@ public final class Pairs implements Measured {
     private final Parts parts;
     private final Items items;
     private final PairAnswers answers;
-    private final Semaphore wakes = new Semaphore(0);
+    private final Signal wakes = new Signal();
     private volatile @Nullable PairSender sender;
 
     public record Parts(
@@ -450,7 +450,7 @@ public final class Pairs implements Measured {
                 .or(() -> Optional.of(new Pairing(
                         id, peer, preferred, accessKey, sealed, parts.clock().millis(), revision))));
         deleteKeysBut(accessKey);
-        wakes.release();
+        wakes.raise();
     }
 
     private void deleteKeysBut(String kept) throws RefusedException, RequestException {

@@ -1,0 +1,27 @@
+package io.coffer.common.concurrent;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Tells its listeners that something has happened. It remembers nothing, so a listener hears only of later events. Thread-safe. */
+public final class Signal {
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+    /** Ends the calls of one listener. */
+    @FunctionalInterface
+    public interface Listening extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /** Calls the listeners on this thread. */
+    public void raise() {
+        listeners.forEach(Runnable::run);
+    }
+
+    /** @param listener must return at once */
+    public Listening listen(Runnable listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+}
