@@ -47,6 +47,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,6 +70,7 @@ public final class DataServer implements AutoCloseable, Measured {
     private final Ticker ticker;
     private final RandomGenerator random;
     private final Threads threads;
+    private volatile @Nullable MissingDisks search;
 
     private DataServer(
             List<ChunkDisk> disks,
@@ -336,6 +338,15 @@ public final class DataServer implements AutoCloseable, Measured {
     /** Looks for a disk at a path that was left out at the start, as for one that was missing. */
     public void lookFor(String path) {
         unavailable.add(new Unavailable(path, "it has not been opened yet", true));
+        MissingDisks begun = search;
+        if (begun != null) {
+            begun.start();
+        }
+    }
+
+    /** Whether a path may still get its disk. */
+    boolean awaitsDisks() {
+        return unavailable.stream().anyMatch(Unavailable::missing);
     }
 
     /** The paths at which there was nothing at the start, a disk of another node, or a disk that hung and has answered since. */
@@ -467,6 +478,7 @@ public final class DataServer implements AutoCloseable, Measured {
     /** Starts to look for the disks that are missing, and takes them in once they are there. Close it before the repair. */
     public AutoCloseable awaitMissingDisks(NodeId node, SystemGroup group) {
         MissingDisks missing = new MissingDisks(this, node, group, threads);
+        search = missing;
         missing.start();
         return missing;
     }

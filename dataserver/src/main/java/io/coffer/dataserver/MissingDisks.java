@@ -18,12 +18,13 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Takes disks in that weren't mounted when the server started: the known one as soon as it is there, or a new one when an operator has called
- * that one lost. Also takes in a disk of another node when an operator has given it to this one. On a thread of its own.
+ * that one lost. Also takes in a disk of another node when an operator has given it to this one. It has a thread while a disk is missing.
  */
 final class MissingDisks implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MissingDisks.class);
@@ -34,7 +35,10 @@ final class MissingDisks implements AutoCloseable {
     private final SystemGroup group;
     private final NodeRegistration registration;
     private final CountDownLatch closing = new CountDownLatch(1);
-    private final Thread thread;
+    private final Threads threads;
+
+    /** The thread that searches now. Guarded by this. */
+    private @Nullable Thread thread;
 
     /** Opened, and not known to the cluster yet. */
     private final List<ChunkDisk> joining = new ArrayList<>();
@@ -44,18 +48,30 @@ final class MissingDisks implements AutoCloseable {
         this.node = node;
         this.group = group;
         this.registration = new NodeRegistration(group, server.chunks());
-        this.thread = threads.unstarted("missing-disks", this::run);
+        this.threads = threads;
     }
 
-    void start() {
-        thread.start();
+    /** Begins the search, unless it is under way or no disk is missing. */
+    synchronized void start() {
+        if (thread == null && closing.getCount() > 0 && server.awaitsDisks()) {
+            thread = threads.unstarted("missing-disks", this::run);
+            thread.start();
+        }
+    }
+
+    private synchronized boolean endIfDone() {
+        boolean done = joining.isEmpty() && !server.awaitsDisks();
+        if (done) {
+            thread = null;
+        }
+        return done;
     }
 
     private void run() {
         try {
-            while (!closing.await(BETWEEN_LOOKS.toNanos(), TimeUnit.NANOSECONDS)) {
+            do {
                 look();
-            }
+            } while (!endIfDone() && !closing.await(BETWEEN_LOOKS.toNanos(), TimeUnit.NANOSECONDS));
         } catch (InterruptedException e) {
             // closed
         }
@@ -95,8 +111,14 @@ final class MissingDisks implements AutoCloseable {
 
     @Override
     public void close() throws InterruptedException {
-        closing.countDown();
-        thread.join();
+        Thread searching;
+        synchronized (this) {
+            closing.countDown();
+            searching = thread;
+        }
+        if (searching != null) {
+            searching.join();
+        }
         for (ChunkDisk disk : joining) {
             server.join(disk, Map.of()); // to be closed with the others
         }

@@ -18,13 +18,8 @@ final class BackgroundThreadsTest {
     void onlyTheseClassesUseAPeriodicTimer() {
         assertThat(classesWith(use -> use.getName().matches("schedule(AtFixedRate|WithFixedDelay)")))
                 .containsExactlyInAnyOrder(
-                        "ChunkServer", // Each of them checks the deadlines of its calls, connections or images.
-                        "GroupMembers",
-                        "HttpServer",
-                        "LocalImages",
-                        "PeerConnection",
-                        "RemoteChunkStore",
-                        "RemoteMetadataClient");
+                        "GroupMembers", // Each of them checks the deadlines of its calls or images.
+                        "LocalImages");
     }
 
     /** A loop cannot be seen in the dependencies, but its two ingredients can. */

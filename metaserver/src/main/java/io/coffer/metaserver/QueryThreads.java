@@ -1,12 +1,12 @@
 package io.coffer.metaserver;
 
+import io.coffer.common.concurrent.ElasticPool;
 import io.coffer.common.concurrent.NamedThreads;
 import java.io.Closeable;
+import java.time.Duration;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Runs the queries that memory cannot answer on platform threads. RocksDB blocks its caller while it reads a disk or skips deleted
@@ -20,19 +20,12 @@ final class QueryThreads implements Executor, Closeable {
     /** Queries that wait for a thread: as many as one server admits at all. */
     private static final int WAITING = 16_384;
 
-    private static final long IDLE_SECONDS = 30;
+    private static final Duration IDLE = Duration.ofSeconds(5);
 
-    private final ThreadPoolExecutor threads;
+    private final ExecutorService threads;
 
     QueryThreads() {
-        threads = new ThreadPoolExecutor(
-                THREADS,
-                THREADS,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(WAITING),
-                new NamedThreads("queries"));
-        threads.allowCoreThreadTimeOut(true);
+        threads = new ElasticPool(new NamedThreads("queries"), THREADS, WAITING, IDLE);
     }
 
     /** @throws RejectedExecutionException if too many wait, or after {@link #close} */

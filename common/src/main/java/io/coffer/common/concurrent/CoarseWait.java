@@ -9,12 +9,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Waits for futures with deadlines that are seconds away and may be kept a little late. The JDK's own timed wait, on a virtual thread,
  * wakes a timer thread when it begins and again when it is over, which costs as much as the rest of a small request's waiting; here
- * one thread looks at all waits a few times per second. Thread-safe.
+ * one alarm looks at all waits, once a second and when one is due. Thread-safe.
  */
 public final class CoarseWait {
     /** How late a wait may end. */
@@ -25,9 +24,7 @@ public final class CoarseWait {
 
     private static final Set<Wait<?>> WAITS = ConcurrentHashMap.newKeySet();
 
-    static {
-        new NamedThreads("coarse-wait").newThread(CoarseWait::watch).start();
-    }
+    private static final Alarm ALARM = new Alarm(CoarseWait::expire);
 
     private static final class Late extends Exception {
         private static final long serialVersionUID = 1;
@@ -64,12 +61,6 @@ public final class CoarseWait {
                 throw e;
             }
         }
-
-        void expire(long now) {
-            if (deadlineNanos - now <= 0) {
-                outcome.completeExceptionally(new Late());
-            }
-        }
     }
 
     private CoarseWait() {}
@@ -88,6 +79,7 @@ public final class CoarseWait {
         Wait<T> wait = new Wait<>(future, nanos);
         WAITS.add(wait);
         try {
+            ALARM.within(EXACT);
             return wait.get();
         } finally {
             WAITS.remove(wait);
@@ -100,11 +92,15 @@ public final class CoarseWait {
         return WAITS.stream().anyMatch(wait -> wait.future == future);
     }
 
-    private static void watch() {
-        while (true) {
-            LockSupport.parkNanos(TICK.toNanos());
-            long now = System.nanoTime();
-            WAITS.forEach(wait -> wait.expire(now));
+    private static void expire() {
+        long now = System.nanoTime();
+        for (Wait<?> wait : WAITS) {
+            long left = wait.deadlineNanos - now;
+            if (left <= 0) {
+                wait.outcome.completeExceptionally(new Late());
+            } else {
+                ALARM.within(Duration.ofNanos(Math.clamp(left, TICK.toNanos(), EXACT.toNanos())));
+            }
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Threads that a simulation can replace, and waits with approximate deadlines. */
+/** Threads that a simulation can replace, pools and timers that cost nothing while idle, and waits with approximate deadlines. */
 @NullMarked
 package io.coffer.common.concurrent;
 

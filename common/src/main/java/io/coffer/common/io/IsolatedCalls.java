@@ -1,13 +1,12 @@
 package io.coffer.common.io;
 
+import io.coffer.common.concurrent.ElasticPool;
 import io.coffer.common.concurrent.NamedThreads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -18,17 +17,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IsolatedCalls {
     /** Longer than the periods of its users, so that a round does not start new threads. */
-    private static final long IDLE_SECONDS = 30;
+    private static final Duration IDLE = Duration.ofSeconds(30);
 
     private final Duration deadline;
-    private final ThreadPoolExecutor thread;
+    private final ElasticPool thread;
     private volatile @Nullable FutureTask<?> overdue;
 
     public IsolatedCalls(String name, Duration deadline) {
         this.deadline = deadline;
-        thread = new ThreadPoolExecutor(
-                1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new NamedThreads(name));
-        thread.allowCoreThreadTimeOut(true);
+        thread = new ElasticPool(new NamedThreads(name), 1, ElasticPool.UNBOUNDED, IDLE);
     }
 
     /** @throws IOException the call's own, or because it did not end in time; it may then still take effect */

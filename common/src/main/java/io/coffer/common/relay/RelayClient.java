@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.codec.IdCodec;
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
@@ -39,7 +40,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class RelayClient implements Relay {
     private static final Logger LOG = LoggerFactory.getLogger(RelayClient.class);
-    private static final Duration CHECKS = Duration.ofSeconds(1);
+
+    /** The least time between two attempts to listen at one metaserver. */
+    private static final Duration RETRY = Duration.ofSeconds(1);
 
     /** A stream is replaced at this age, because an idle one does not notice that its server has gone. */
     private static final Duration RENEWAL = Duration.ofSeconds(20);
@@ -51,12 +54,15 @@ public final class RelayClient implements Relay {
     private final NodeId self;
     private final Connector connector;
     private final Supplier<ClusterMap> maps;
+    private final Signal mapChanged;
+    private final Signal streamEnded = new Signal();
     private final Map<String, Link> links = new ConcurrentHashMap<>();
 
-    public RelayClient(NodeId self, Connector connector, Supplier<ClusterMap> maps) {
+    public RelayClient(NodeId self, Connector connector, Supplier<ClusterMap> maps, Signal mapChanged) {
         this.self = self;
         this.connector = connector;
         this.maps = maps;
+        this.mapChanged = mapChanged;
     }
 
     @Override
@@ -112,11 +118,21 @@ public final class RelayClient implements Relay {
 
     @Override
     public Scheduler.Running listen(Scheduler scheduler, Responder responder) {
-        Scheduler.Running job = scheduler.start(Job.every(JobKind.RELAY, CHECKS, () -> keepListening(responder)));
+        Scheduler.Running job = scheduler.start(Job.every(JobKind.RELAY, this::untilDue, () -> keepListening(responder))
+                .firstAfter(Duration.ZERO)
+                .wokenBy(mapChanged)
+                .wokenBy(streamEnded));
         return () -> {
             job.close();
             links.values().forEach(link -> link.channel.shutdownNow());
         };
+    }
+
+    private Duration untilDue() {
+        return Duration.ofNanos(links.values().stream()
+                .mapToLong(link -> Math.max(0, link.due().timeRemaining(TimeUnit.NANOSECONDS)))
+                .min()
+                .orElse(RENEWAL.toNanos()));
     }
 
     private void keepListening(Responder responder) {
@@ -151,7 +167,8 @@ public final class RelayClient implements Relay {
     private final class Link {
         private final ManagedChannel channel;
         private CompletableFuture<Status> streamEnd = CompletableFuture.completedFuture(Status.OK);
-        private Deadline renewal = after(Duration.ZERO);
+        private Deadline retry = after(Duration.ZERO);
+        private Deadline renewal = retry;
 
         Link(String address) {
             channel = connector
@@ -161,19 +178,29 @@ public final class RelayClient implements Relay {
                     .build();
         }
 
-        void keepListening(Responder responder) {
+        /** Returns the time for the next stream. */
+        Deadline due() {
             // A metaserver of the previous release is tried only once for each renewal.
             Status.Code end = streamEnd.isDone() ? streamEnd.join().getCode() : null;
             boolean broken = end != null && end != Status.Code.UNIMPLEMENTED && end != Status.Code.PERMISSION_DENIED;
-            if (broken || renewal.isExpired()) {
-                streamEnd = new CompletableFuture<>();
+            return broken ? retry : renewal;
+        }
+
+        void keepListening(Responder responder) {
+            if (due().isExpired()) {
+                CompletableFuture<Status> end = new CompletableFuture<>();
+                streamEnd = end;
+                retry = after(RETRY);
                 renewal = after(RENEWAL);
                 channel.resetConnectBackoff();
                 RelayGrpc.newStub(channel)
                         .withDeadline(after(RENEWAL.multipliedBy(2)))
                         .listen(
                                 ListenRequest.getDefaultInstance(),
-                                new Observer<>(question -> answer(question, responder), streamEnd::complete));
+                                new Observer<>(question -> answer(question, responder), status -> {
+                                    end.complete(status);
+                                    streamEnded.raise();
+                                }));
             }
         }
 

@@ -2,7 +2,8 @@ package io.coffer.common.rpc;
 
 import com.google.protobuf.ByteString;
 import io.coffer.common.cluster.Node;
-import io.coffer.common.concurrent.NamedThreads;
+import io.coffer.common.concurrent.Alarm;
+import io.coffer.common.concurrent.Threads;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.time.WallClock;
@@ -19,9 +20,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * Holds this node's identity and renews it, each time with a new key: after two thirds of its life, a little earlier by chance so that
  * nodes that joined together don't all come at once; and at once if the certificate doesn't name where others reach the node by now. A
  * failed renewal is tried again until the certificate has expired; from then on only a token helps, or the authority itself. Thread-safe;
- * one thread of its own.
+ * each check has a thread of its own.
  */
 public final class CertificateRenewal implements Supplier<NodeIdentity>, Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewal.class);
@@ -57,7 +55,12 @@ public final class CertificateRenewal implements Supplier<NodeIdentity>, Closeab
     private final ClusterTls tls;
 
     private volatile Current current;
-    private @Nullable ScheduledExecutorService thread;
+
+    private final Alarm alarm = new Alarm(this::beginCheck);
+
+    // Guarded by the alarm, because the timer must not wait for a renewal.
+    private @Nullable Thread checking;
+    private boolean closed;
 
     /**
      * An identity, and when to renew it.
@@ -114,27 +117,26 @@ public final class CertificateRenewal implements Supplier<NodeIdentity>, Closeab
     }
 
     /** Starts to look, from time to time, whether it is time. */
-    public synchronized void start() {
-        if (thread != null) {
-            throw new IllegalStateException("started already");
-        }
-        ScheduledExecutorService started =
-                Executors.newSingleThreadScheduledExecutor(new NamedThreads("certificate-renewal"));
-        started.execute(() -> check(started));
-        thread = started;
+    public void start() {
+        beginCheck();
     }
 
-    private void check(ScheduledExecutorService again) {
+    private void beginCheck() {
+        synchronized (alarm) {
+            if (!closed) {
+                checking = Threads.PLATFORM.unstarted("certificate-renewal", this::check);
+                checking.start();
+            }
+        }
+    }
+
+    private void check() {
         try {
             renewIfDue();
         } catch (IOException | RuntimeException e) {
             LOG.error("could not renew the certificate of {}", get(), e);
         }
-        try {
-            again.schedule(() -> check(again), pause().toMillis(), TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            // closed
-        }
+        alarm.within(pause());
     }
 
     private Duration pause() {
@@ -233,9 +235,13 @@ public final class CertificateRenewal implements Supplier<NodeIdentity>, Closeab
     }
 
     @Override
-    public synchronized void close() {
-        if (thread != null) {
-            thread.shutdownNow();
+    public void close() {
+        synchronized (alarm) {
+            closed = true;
+            alarm.close();
+            if (checking != null) {
+                checking.interrupt();
+            }
         }
     }
 }

@@ -3,6 +3,7 @@ package io.coffer.dataserver.background;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.time.WallClock;
 import io.coffer.dataserver.chunk.ChunkDisk;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -45,7 +46,9 @@ public final class DiskMaintenance {
     private final WalkPace freeing = new WalkPace();
     private final WalkPace closing = new WalkPace();
     private final WalkPace choosing = new WalkPace();
+    private final PacedScrub scrubbing;
     private boolean compacting;
+    private boolean erasing;
     private double compactBytes;
     private long sinceCursors;
     private long sinceCheck = CHECK_SPACE_NANOS;
@@ -59,6 +62,7 @@ public final class DiskMaintenance {
     public DiskMaintenance(ChunkDisk disk, MaintenanceRates rates, WallClock clock) {
         this.disk = disk;
         this.rates = rates;
+        this.scrubbing = new PacedScrub(disk, rates, clock);
         jobs = List.of(
                 job("inspecting files", this::inspectFiles),
                 job("noting missing chunks", this::noteMissing),
@@ -70,7 +74,7 @@ public final class DiskMaintenance {
                 job("noting the cluster map", this::storeObeyed),
                 job("probing", elapsed -> disk.speed().probe(elapsed)),
                 job("compaction", this::compact),
-                job("scrubbing", new PacedScrub(disk, rates, clock)),
+                job("scrubbing", scrubbing),
                 job("storing the cursors of checks", this::storeCursors));
     }
 
@@ -81,6 +85,12 @@ public final class DiskMaintenance {
     /** Does what the time since the last step allows. */
     public void step(long elapsedNanos) {
         jobs.forEach(job -> job.run(elapsedNanos));
+    }
+
+    /** Returns the time for which no step is needed, unless a record is written or dies. */
+    Duration idleTime() {
+        boolean busy = erasing || compacting || !freeing.isOver() || !choosing.isOver() || scrubbing.isDueSoon();
+        return busy ? Duration.ZERO : Duration.ofNanos(CHECK_SPACE_NANOS - sinceCheck);
     }
 
     private void inspectFiles(long elapsedNanos) {
@@ -113,8 +123,9 @@ public final class DiskMaintenance {
             return;
         }
         sinceErasing = 0;
-        for (int round = 0; round < ERASE_ROUNDS && disk.reclaim().eraseDead() > 0; round++) {
-            // The next batch.
+        erasing = true;
+        for (int round = 0; round < ERASE_ROUNDS && erasing; round++) {
+            erasing = disk.reclaim().eraseDead() > 0;
         }
     }
 

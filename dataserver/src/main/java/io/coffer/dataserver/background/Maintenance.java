@@ -1,5 +1,6 @@
 package io.coffer.dataserver.background;
 
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +35,7 @@ public final class Maintenance implements AutoCloseable {
     /** One for each disk, with the thread that closes it. */
     private volatile List<Upkeep> ends = List.of();
 
+    private final Signal closeBegun = new Signal();
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -54,17 +57,35 @@ public final class Maintenance implements AutoCloseable {
     public void start(ChunkDisk disk) {
         disk.speed().timer().start(ticker);
         DiskMaintenance maintenance = new DiskMaintenance(disk, rates, clock);
-        Thread thread = threads.unstarted("maintenance " + disk.path(), () -> run(maintenance));
+        Thread thread = threads.unstarted("maintenance " + disk.path(), () -> run(disk, maintenance));
         running.add(new Upkeep(disk, thread));
         thread.start();
     }
 
-    private void run(DiskMaintenance disk) {
-        long before = ticker.nanos();
-        while (pause(closing, PAUSE)) {
-            long now = ticker.nanos();
-            disk.step(now - before);
-            before = now;
+    private void run(ChunkDisk disk, DiskMaintenance maintenance) {
+        Semaphore news = new Semaphore(0);
+        Runnable wake = () -> {
+            if (news.availablePermits() == 0) {
+                news.release();
+            }
+        };
+        try (Signal.Listening _ = disk.compaction().changed().listen(wake);
+                Signal.Listening _ = closeBegun.listen(wake)) {
+            long before = ticker.nanos();
+            boolean paused = false;
+            while (pause(closing, paused ? Duration.ZERO : PAUSE)) {
+                news.drainPermits();
+                long now = ticker.nanos();
+                maintenance.step(now - before);
+                before = now;
+                Duration idle = maintenance.idleTime();
+                // After a change the usual pause follows, in which the index takes the change in.
+                paused = idle.compareTo(PAUSE) > 0
+                        && closing.getCount() > 0
+                        && !news.tryAcquire(idle.toNanos(), TimeUnit.NANOSECONDS);
+            }
+        } catch (InterruptedException e) {
+            // closed
         }
     }
 
@@ -90,6 +111,7 @@ public final class Maintenance implements AutoCloseable {
     @Override
     public void close() {
         closing.countDown();
+        closeBegun.raise();
         try {
             ends = running.stream().map(this::beginClosing).toList();
             for (Upkeep end : ends) {

@@ -18,6 +18,7 @@ final class PacedScrub implements UpkeepJob.Step {
     private final MaintenanceRates rates;
     private final WallClock clock;
     private double allowedBytes;
+    private boolean dueSoon;
 
     /** The bytes read since the cursor last moved. It moves by whole segments. */
     private long readBytes;
@@ -33,6 +34,7 @@ final class PacedScrub implements UpkeepJob.Step {
 
     @Override
     public void run(long elapsedNanos) throws ChunkException {
+        dueSoon = false;
         long now = clock.millis();
         CheckCursor pass = cursor.updateAndGet(stored -> stored.scheduled(rates.scrubPeriod(), now));
         long live = scrub.liveBytes();
@@ -44,9 +46,15 @@ final class PacedScrub implements UpkeepJob.Step {
         long rate = rates.scrubBytesPerSecond(live, live - pass.done() - readBytes, leftMillis);
         allowedBytes += (double) rate * elapsedNanos / TimeUnit.SECONDS.toNanos(1);
         allowedBytes = Math.min(allowedBytes, Math.max(MIN_STEP_BYTES, (double) rate * 2));
+        dueSoon = allowedBytes + rate >= Math.min(MIN_STEP_BYTES, live);
         if (allowedBytes >= Math.min(MIN_STEP_BYTES, live)) {
             step(pass, now);
         }
+    }
+
+    /** Whether the next step may be due within a second. */
+    boolean isDueSoon() {
+        return dueSoon;
     }
 
     private void step(CheckCursor pass, long now) throws ChunkException {

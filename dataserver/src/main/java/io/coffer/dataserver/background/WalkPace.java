@@ -31,6 +31,11 @@ final class WalkPace {
         return true;
     }
 
+    /** Whether no walk follows before the next change. */
+    boolean isOver() {
+        return sinceChange >= AFTER_CHANGE_NANOS;
+    }
+
     /** Notes a change that the conditions do not show. */
     void wake() {
         sinceChange = 0;

@@ -4,6 +4,7 @@ import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.concurrent.Signal;
 import io.coffer.dataserver.disk.LocalDisk;
 import io.coffer.dataserver.disk.ScannedRecord;
 import io.coffer.dataserver.disk.Segment;
@@ -92,6 +93,11 @@ public final class DiskCompaction {
     public Conditions conditions() {
         return new Conditions(
                 disk.segments().size(), uses.changes(), disk.health().state(), disk.isTight(), paused.getAsBoolean());
+    }
+
+    /** Is raised when a record is written or dies. */
+    public Signal changed() {
+        return uses.changed();
     }
 
     /** Suspends compaction whenever the condition holds. Each move is a commit, which raises the disk's sequence. */

@@ -1,6 +1,7 @@
 package io.coffer.dataserver.chunk;
 
 import io.coffer.common.cluster.MemberBytes;
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.id.VolumeId;
 import io.coffer.dataserver.disk.LocalDisk;
 import io.coffer.dataserver.disk.Segment;
@@ -19,6 +20,7 @@ final class SegmentUses {
     private final AtomicLong liveBytes = new AtomicLong();
     private final AtomicLong changes = new AtomicLong();
     private final AtomicLong liveRecords = new AtomicLong();
+    private final Signal changed = new Signal();
 
     /** Returns the use of the segment's given generation, ignoring other generations. */
     SegmentUse of(long segment, long generation) {
@@ -63,6 +65,11 @@ final class SegmentUses {
         changes.incrementAndGet();
         liveRecords.addAndGet(records - (before == null ? 0 : before.liveRecords()));
         liveBytes.addAndGet(bytes - (before == null ? 0 : before.liveBytes()));
+        changed.raise();
+    }
+
+    Signal changed() {
+        return changed;
     }
 
     Collection<Map.Entry<Long, SegmentUse>> all() {

@@ -1,34 +1,28 @@
 package io.coffer.dataserver.disk;
 
+import io.coffer.common.concurrent.ElasticPool;
 import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.dataserver.format.DataserverLimits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutorService;
 
 /**
  * Performs one disk's uncached writes on a few platform threads, because such a write blocks and would pin a virtual thread's
  * carrier. The queue is bounded by the number of buffers. Thread-safe.
  */
 final class LongWrites implements AutoCloseable {
-    private static final long IDLE_SECONDS = 30;
+    private static final Duration IDLE = Duration.ofSeconds(30);
 
-    private final ThreadPoolExecutor pool;
+    private final ExecutorService pool;
 
     LongWrites(String name, Threads threads) {
-        pool = new ThreadPoolExecutor(
-                DataserverLimits.LONG_WRITE_THREADS,
-                DataserverLimits.LONG_WRITE_THREADS,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                new NamedThreads(name, threads));
-        pool.allowCoreThreadTimeOut(true);
+        pool = new ElasticPool(
+                new NamedThreads(name, threads), DataserverLimits.LONG_WRITE_THREADS, ElasticPool.UNBOUNDED, IDLE);
     }
 
     /** Starts writing the buffer's remaining bytes. The buffer must not be touched until the write finishes. */

@@ -1,18 +1,18 @@
 package io.coffer.dataserver.disk;
 
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.concurrent.ElasticPool;
 import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.dataserver.format.DataserverLimits;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,21 +23,15 @@ import org.slf4j.LoggerFactory;
  */
 final class SegmentSyncs implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentSyncs.class);
-    private static final long IDLE_SECONDS = 30;
+    private static final Duration IDLE = Duration.ofSeconds(30);
 
     private final DiskHealth health;
-    private final ThreadPoolExecutor pool;
+    private final ExecutorService pool;
 
     SegmentSyncs(String name, DiskHealth health, Threads threads) {
         this.health = health;
-        pool = new ThreadPoolExecutor(
-                DataserverLimits.SYNC_THREADS,
-                DataserverLimits.SYNC_THREADS,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                new NamedThreads(name, threads));
-        pool.allowCoreThreadTimeOut(true);
+        pool = new ElasticPool(
+                new NamedThreads(name, threads), DataserverLimits.SYNC_THREADS, ElasticPool.UNBOUNDED, IDLE);
     }
 
     /**

@@ -30,7 +30,7 @@ final class CatchUp implements RepairStep {
 
     private static final Duration RETRY = Duration.ofSeconds(5);
 
-    /** The poll interval while no member is behind, and the time allowed for the map to show that a member has caught up. */
+    /** The poll interval while no member can be taken, and the time allowed for the map to show that a member has caught up. */
     private static final Duration IDLE = Duration.ofSeconds(1);
 
     private final RepairContext context;
@@ -54,6 +54,12 @@ final class CatchUp implements RepairStep {
     @Nullable
     MemberProgress progress() {
         return progress;
+    }
+
+    @Override
+    public boolean hasWork() {
+        return comparison != null
+                || !context.maps().get().volumesBehindOn(context.node()).isEmpty();
     }
 
     @Override

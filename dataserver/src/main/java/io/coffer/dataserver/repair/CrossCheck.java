@@ -27,6 +27,7 @@ final class CrossCheck implements RepairStep {
     private final WallClock clock;
     private final Map<DiskId, Task> tasks = new HashMap<>();
     private final Semaphore slots = new Semaphore(AT_A_TIME);
+    private long nextTickNanos;
 
     private final class Task {
         private final DiskCrossCheck check;
@@ -58,16 +59,18 @@ final class CrossCheck implements RepairStep {
         this.tally = tally;
         this.period = period;
         this.clock = clock;
+        this.nextTickNanos = context.ticker().nanos();
+    }
+
+    @Override
+    public boolean hasWork() {
+        return context.ticker().nanos() - nextTickNanos >= 0 && !due().isEmpty();
     }
 
     @Override
     public Duration step() {
-        long now = context.ticker().nanos();
-        List<OwnChunks.CheckedDisk> due = context.own().checkedDisks().stream()
-                .filter(disk -> !taskOf(disk).running && taskOf(disk).dueNanos - now <= 0)
-                .sorted(Comparator.comparingLong(disk -> taskOf(disk).dueNanos - now))
-                .toList();
-        for (OwnChunks.CheckedDisk disk : due) {
+        nextTickNanos = context.ticker().nanos() + TICK.toNanos();
+        for (OwnChunks.CheckedDisk disk : due()) {
             if (slots.tryAcquire()) {
                 Task task = taskOf(disk);
                 task.running = true;
@@ -75,6 +78,14 @@ final class CrossCheck implements RepairStep {
             }
         }
         return TICK;
+    }
+
+    private List<OwnChunks.CheckedDisk> due() {
+        long now = context.ticker().nanos();
+        return context.own().checkedDisks().stream()
+                .filter(disk -> !taskOf(disk).running && taskOf(disk).dueNanos - now <= 0)
+                .sorted(Comparator.comparingLong(disk -> taskOf(disk).dueNanos - now))
+                .toList();
     }
 
     private Task taskOf(OwnChunks.CheckedDisk disk) {

@@ -30,6 +30,11 @@ final class LossReports implements RepairStep {
     }
 
     @Override
+    public boolean hasWork() {
+        return !context.own().doubts().isEmpty();
+    }
+
+    @Override
     public Duration step() throws InterruptedException {
         try {
             report();

@@ -16,7 +16,7 @@ final class QueuedRepairs implements RepairStep {
     /** The number of concurrent repairs. */
     static final int AT_A_TIME = 16;
 
-    /** The poll interval while the queue is empty. */
+    /** The poll interval while no entry of the queue is due. */
     private static final Duration IDLE = Duration.ofMillis(200);
 
     /** The poll interval while the limit of concurrent repairs is reached. */
@@ -33,6 +33,11 @@ final class QueuedRepairs implements RepairStep {
         this.queue = queue;
         this.tally = tally;
         this.repair = new ChunkRepair(context);
+    }
+
+    @Override
+    public boolean hasWork() {
+        return queue.backlog() > 0;
     }
 
     @Override

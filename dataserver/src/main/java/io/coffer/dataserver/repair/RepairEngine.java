@@ -3,6 +3,7 @@ package io.coffer.dataserver.repair;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.MemberProgress;
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.metric.Measured;
@@ -150,6 +151,11 @@ public final class RepairEngine implements Measured {
     /** Returns the steps. Each must be run by one thread at a time. */
     public List<RepairStep> steps() {
         return steps;
+    }
+
+    /** Is raised when a single chunk begins to wait for repair. */
+    public Signal queued() {
+        return queue.filled();
     }
 
     /** Returns the progress of the members that are catching up now. */

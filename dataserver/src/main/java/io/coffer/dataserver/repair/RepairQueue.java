@@ -1,6 +1,7 @@
 package io.coffer.dataserver.repair;
 
 import io.coffer.common.chunk.ChunkAddress;
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
@@ -33,6 +34,7 @@ public final class RepairQueue implements CorruptionListener {
     private static final int MAX_DOUBLINGS = 7;
 
     private final Ticker ticker;
+    private final Signal filled = new Signal();
 
     /** Guarded by this, as are the next two. */
     private final Map<Key, Entry> entries = new HashMap<>();
@@ -103,7 +105,15 @@ public final class RepairQueue implements CorruptionListener {
         if (!underWay) {
             waiting.add(entry);
         }
+        if (entries.size() == 1) {
+            filled.raise();
+        }
         return true;
+    }
+
+    /** Is raised when the empty queue gets an entry. */
+    public Signal filled() {
+        return filled;
     }
 
     /** Returns the next chunk that is due, without removing it. */

@@ -98,6 +98,16 @@ public final class StrayChunks implements RepairStep {
     }
 
     @Override
+    public boolean hasWork() {
+        ClusterMap map = maps.get();
+        return seen == null
+                || map.revision() != seen.revision()
+                || sweeping != null
+                || !unscanned.isEmpty()
+                || left.stream().anyMatch(volumeOnDisk -> isAllCurrent(map, volumeOnDisk.volume()));
+    }
+
+    @Override
     public Duration step() {
         ClusterMap map = maps.get();
         if (seen == null || map.revision() != seen.revision()) {

@@ -27,8 +27,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,9 +37,6 @@ public final class ChunkServer implements AutoCloseable, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkServer.class);
     private static final int BACKLOG = 1024;
     private static final int FLUSHES_TOGETHER = 64;
-
-    /** How often a connection is looked at within the silence that ends it: once a second by default. */
-    private static final int CHECKS_PER_SILENCE = 10;
 
     /** Beside the bytes of reads, which have a bound of their own. */
     private static final int MAX_ANSWER_BYTES = 4 << 20;
@@ -158,14 +153,8 @@ public final class ChunkServer implements AutoCloseable, Measured {
                             AnswerBackpressure.INSTANCE,
                             FrameEncoder.INSTANCE,
                             new FrameDecoder(FrameType.Sender.CLIENT, connection));
-            long check = service.options().silence().toMillis() / CHECKS_PER_SILENCE;
-            Future<?> watch = channel.eventLoop()
-                    .scheduleWithFixedDelay(
-                            () -> connection.checkTime(System.nanoTime()), check, check, TimeUnit.MILLISECONDS);
-            channel.closeFuture().addListener(done -> {
-                watch.cancel(false);
-                connections.remove(connection);
-            });
+            connection.watch();
+            channel.closeFuture().addListener(done -> connections.remove(connection));
         }
     }
 

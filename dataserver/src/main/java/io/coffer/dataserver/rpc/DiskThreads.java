@@ -1,8 +1,10 @@
 package io.coffer.dataserver.rpc;
 
+import io.coffer.common.concurrent.ElasticPool;
 import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.DiskId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,8 +12,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * bounds its queues.
  */
 final class DiskThreads implements AutoCloseable {
-    private static final long IDLE_SECONDS = 30;
+    private static final Duration IDLE = Duration.ofSeconds(30);
     private static final long CLOSE_SECONDS = 5;
 
     private final Predicate<DiskId> isHere;
@@ -63,14 +63,8 @@ final class DiskThreads implements AutoCloseable {
     }
 
     private ExecutorService pool(String name, int threads) {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                threads,
-                threads,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                new NamedThreads("chunk-" + name, maker));
-        pool.allowCoreThreadTimeOut(true);
+        ExecutorService pool =
+                new ElasticPool(new NamedThreads("chunk-" + name, maker), threads, ElasticPool.UNBOUNDED, IDLE);
         pools.add(pool);
         return pool;
     }

@@ -19,6 +19,7 @@ import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.chunk.wire.OutboundFrame;
 import io.coffer.common.chunk.wire.ProtocolException;
 import io.coffer.common.codec.IdCodec;
+import io.coffer.common.concurrent.Alarm;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
@@ -34,6 +35,7 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
 import java.nio.ByteBuffer;
 import java.security.cert.CertificateException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,11 +50,16 @@ final class ServerConnection implements FrameReceiver {
     private static final Logger LOG = LoggerFactory.getLogger(ServerConnection.class);
     private static final int VERSION = 1;
 
+    /** How often the pace of writes is checked within the silence that ends a connection: once a second by default. */
+    private static final int CHECKS_PER_SILENCE = 10;
+
     private final Channel channel;
     private final ChunkService service;
     private final Predicate<NodeId> dismissed;
     private final DiskBudget outbound;
     private final DiskBudget open;
+    private final Alarm alarm;
+    private final Duration paceInterval;
     private final Map<Integer, ServerStream> streams = new ConcurrentHashMap<>();
 
     /** The fields from here to the volatile ones belong to the event loop. */
@@ -75,6 +82,8 @@ final class ServerConnection implements FrameReceiver {
         this.channel = channel;
         this.service = service;
         this.dismissed = dismissed;
+        this.alarm = new Alarm(channel.eventLoop(), this::checkTime);
+        this.paceInterval = service.options().silence().dividedBy(CHECKS_PER_SILENCE);
         this.outbound = new DiskBudget(service.options().readBytesPerConnection(), service.severalDisks());
         this.open = new DiskBudget(service.options().maxStreamsPerConnection(), service.severalDisks());
     }
@@ -107,14 +116,24 @@ final class ServerConnection implements FrameReceiver {
         }
     }
 
+    /** Checks the caller's silence and the pace of its writes until the connection ends. */
+    void watch() {
+        alarm.within(service.options().silence());
+        channel.closeFuture().addListener(_ -> alarm.close());
+    }
+
     /** Looks for slow writes, and closes the connection if nothing was heard of the caller for too long. On the event loop. */
-    void checkTime(long nowNanos) {
+    private void checkTime() {
         for (ServerStream stream : streams.values()) {
             if (stream instanceof WriteStream write) {
                 write.checkPace();
+                alarm.within(paceInterval);
             }
         }
-        if (nowNanos - heardNanos > service.options().silence().toNanos()) {
+        Duration left = service.options().silence().minusNanos(System.nanoTime() - heardNanos);
+        if (left.isPositive()) {
+            alarm.within(left.compareTo(paceInterval) < 0 ? paceInterval : left);
+        } else {
             LOG.info("connection with {} closed: nothing was heard", channel.remoteAddress());
             channel.close();
         }
@@ -299,6 +318,7 @@ final class ServerConnection implements FrameReceiver {
         }
         WriteStream write = new WriteStream(this, stream, create, descriptor, window, reserved);
         add(write);
+        alarm.within(paceInterval);
         if (write.begin()) {
             unconfirmed.add(write);
         }

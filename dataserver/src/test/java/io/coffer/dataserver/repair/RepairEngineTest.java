@@ -13,6 +13,7 @@ import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
@@ -33,7 +34,6 @@ import io.coffer.dataserver.background.SystemGroup;
 import io.coffer.dataserver.chunk.LocalChunkStore;
 import io.coffer.dataserver.chunk.OpenStore;
 import io.coffer.metaserver.memory.Interceptor;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -181,15 +181,10 @@ final class RepairEngineTest extends RepairFixture {
             add(volume, mine().behindSince(Member.BEHIND_FROM_THE_START));
         }
         CountDownLatch together = gatherReads(4);
-        List<RepairThread> threads = new ArrayList<>();
-        for (RepairStep step : engine().steps()) {
-            threads.add(RepairThread.start("repair", step, Threads.PLATFORM));
-        }
+        RepairThreads threads = RepairThreads.start(engine().steps(), new Signal(), Threads.PLATFORM);
         await().until(() -> caughtUp().size() == 4);
         assertThat(together.getCount()).isZero();
-        for (RepairThread thread : threads) {
-            thread.close();
-        }
+        threads.close();
     }
 
     @Test

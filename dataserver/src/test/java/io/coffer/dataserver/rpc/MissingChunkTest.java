@@ -22,8 +22,7 @@ import io.coffer.dataserver.chunk.LocalChunkStore;
 import io.coffer.dataserver.chunk.OpenStore;
 import io.coffer.dataserver.repair.RepairEngine;
 import io.coffer.dataserver.repair.RepairQueue;
-import io.coffer.dataserver.repair.RepairStep;
-import io.coffer.dataserver.repair.RepairThread;
+import io.coffer.dataserver.repair.RepairThreads;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.ByteBuffer;
@@ -48,7 +47,7 @@ final class MissingChunkTest {
     private static final int REPAIR = 21;
 
     private final RepairQueue queue = new RepairQueue(Ticker.SYSTEM);
-    private final List<RepairThread> threads = new ArrayList<>();
+    private final List<RepairThreads> threads = new ArrayList<>();
 
     @AutoClose
     private final MemoryMetadata metadata = new MemoryMetadata(WallClock.SYSTEM);
@@ -85,14 +84,12 @@ final class MissingChunkTest {
                         new Random(1)),
                 RepairEngine.Pace.forDisks(1, 1 << 30, Duration.ofDays(1), RepairEngine.Pace.DEFAULT_MOVE_PERCENT),
                 queue);
-        for (RepairStep step : engine.steps()) {
-            threads.add(RepairThread.start("repair", step, Threads.PLATFORM));
-        }
+        threads.add(RepairThreads.start(engine.steps(), engine.queued(), Threads.PLATFORM));
     }
 
     @AfterEach
     void close() throws Exception {
-        for (RepairThread thread : threads) {
+        for (RepairThreads thread : threads) {
             thread.close();
         }
         here.close();

@@ -17,16 +17,19 @@ import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultyFileSystem;
 import io.coffer.common.suite.Suite;
 import io.coffer.dataserver.chunk.OpenStore;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -37,6 +40,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the errors that callers see when server, network or disk fail, and the state left behind. */
 @Tag(Suite.CLUSTER)
 final class RemoteFaultTest {
+    private static final int PING = 3;
     private static final int DATA = 7;
     private static final int READ_DATA = 12;
 
@@ -180,6 +184,51 @@ final class RemoteFaultTest {
                         .untilAsserted(() ->
                                 assertThat(read(chunks, store.address(1), 1000)).isEqualTo(OpenStore.bytes(1, 1000)));
             }
+        }
+    }
+
+    @Test
+    void anUnusedConnectionPingsRarelyAndStillNoticesAFrozenServer() throws Exception {
+        CountDownLatch thaw = new CountDownLatch(1);
+        AtomicBoolean frozen = new AtomicBoolean();
+        List<Long> pings = new CopyOnWriteArrayList<>();
+        Duration minute = Duration.ofMinutes(1);
+        ChunkClientOptions patient = new ChunkClientOptions(minute, minute, minute, 1, false);
+        try (Wire wire = Wire.to(store.store, null, patient, ChunkServerOptions.DEFAULT);
+                Relay relay = new Relay(wire.server.address(), (number, toServer, frame) -> {
+                    if (frame[3] == PING) {
+                        pings.add(System.nanoTime());
+                    }
+                    if (frozen.get()) {
+                        awaitLatch(thaw);
+                    }
+                    return true;
+                })) {
+            wire.callAt(relay.address());
+            assertThat(wire.chunks().has(store.address(1))).isFalse();
+            // The median is not moved by a stall of the machine.
+            await().atMost(minute).until(() -> pings.size() > 3);
+            assertThat(IntStream.range(0, 3)
+                            .mapToObj(i -> Duration.ofNanos(pings.get(i + 1) - pings.get(i)))
+                            .sorted()
+                            .toList()
+                            .get(1))
+                    .isGreaterThan(Duration.ofSeconds(2));
+            frozen.set(true);
+            assertThatThrownBy(() -> wire.chunks().has(store.address(1))).hasMessageContaining("nothing was heard");
+            thaw.countDown();
+        }
+    }
+
+    @Test
+    void aSilentCallerIsDropped() throws Exception {
+        ChunkServerOptions strict =
+                new ChunkServerOptions(1 << 20, 1 << 20, 4 << 20, 1 << 20, 10, 10, 20, 2, Duration.ofMillis(200));
+        try (ChunkServer server = Wire.serve(store.store, null, strict, 0);
+                Socket caller = new Socket(
+                        server.address().getAddress(), server.address().getPort())) {
+            caller.setSoTimeout(60_000);
+            assertThat(caller.getInputStream().read()).isEqualTo(-1);
         }
     }
 

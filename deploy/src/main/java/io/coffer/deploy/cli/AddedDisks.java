@@ -49,6 +49,16 @@ final class AddedDisks {
         this.source = source;
     }
 
+    /** Looks after each change of the file, until the thread is interrupted. The thread must have no other duty, because the file's disk may hang. */
+    void follow(Target target) throws InterruptedException {
+        while (true) {
+            Thread.sleep(PERIOD);
+            if (file.lastModified() != modified || !problems.isEmpty()) {
+                look(target);
+            }
+        }
+    }
+
     /** Hands each new directory to the process. One that cannot be used yet is tried again at the next call. */
     void look(Target target) {
         Set<String> found = new HashSet<>();

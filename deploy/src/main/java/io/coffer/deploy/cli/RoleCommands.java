@@ -111,13 +111,6 @@ public final class RoleCommands {
                         .forEach(System.out::println));
     }
 
-    private static void followDisks(AddedDisks added, AddedDisks.Target target) throws InterruptedException {
-        while (true) {
-            Thread.sleep(AddedDisks.PERIOD);
-            added.look(target);
-        }
-    }
-
     /** {@code coffer node}. */
     @Command(
             name = "node",
@@ -146,12 +139,11 @@ public final class RoleCommands {
 
         @Override
         void follow(String file, CombinedConfig started, CombinedProcess process) throws InterruptedException {
-            followDisks(
-                    new AddedDisks(
+            new AddedDisks(
                             file,
                             started.dataserver().disks(),
-                            () -> load().dataserver().disks()),
-                    process::add);
+                            () -> load().dataserver().disks())
+                    .follow(process::add);
         }
     }
 
@@ -190,7 +182,7 @@ public final class RoleCommands {
 
         @Override
         void follow(String file, DataserverConfig started, DataserverProcess process) throws InterruptedException {
-            followDisks(new AddedDisks(file, started.disks(), () -> load().disks()), process::add);
+            new AddedDisks(file, started.disks(), () -> load().disks()).follow(process::add);
         }
     }
 

@@ -74,7 +74,7 @@ public final class DataserverProcess implements RoleProcess {
                     JoinedNode.join(config.node(), Node.Role.DATASERVER, List.of(host), environment, random));
             RemoteMetadataClient metadata = resources.add(new RemoteMetadataClient(
                     node.connector(), node.seeds(), RemoteMetadataClient.Settings.DEFAULT, Ticker.SYSTEM));
-            node.follow(metadata.watch()::current);
+            node.follow(metadata.watch());
             ClusterVersion.requireKnown(metadata);
             ClusterClock clock = node.clock();
             Supplier<ClusterMap> map = metadata.watch()::current;
@@ -107,7 +107,8 @@ public final class DataserverProcess implements RoleProcess {
                             clock,
                             environment.removal()::tell))
                     .awaitAnswer();
-            resources.add(Presence.register(context.scheduler(), self, map, () -> register(registration, self)));
+            resources.add(Presence.register(
+                    context.scheduler(), self, map, node.mapChanged(), () -> register(registration, self)));
             role.startJobs(
                     data,
                     stores,
@@ -117,7 +118,7 @@ public final class DataserverProcess implements RoleProcess {
                             config.repair().bandwidth().bytes(),
                             config.crossCheckPeriod(),
                             config.repair().movePercent()));
-            Relay relay = new RelayClient(self.id(), node.connector(), map);
+            Relay relay = new RelayClient(self.id(), node.connector(), map, node.mapChanged());
             Peers peers = new Peers(self.id(), self.label(), relay);
             Processes.serve(peers, new OwnProcess(config, context.metrics()));
             resources.add(relay.listen(context.scheduler(), peers));

@@ -72,7 +72,7 @@ public final class GatewayProcess implements RoleProcess {
                     node.seeds(),
                     RemoteMetadataClient.Settings.DEFAULT,
                     Ticker.SYSTEM));
-            node.follow(metadata.watch()::current);
+            node.follow(metadata.watch());
             ClusterVersion.requireKnown(metadata);
             ClusterClock clock = node.clock();
             Consumer<String> end = why -> {

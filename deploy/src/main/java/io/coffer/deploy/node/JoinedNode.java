@@ -6,11 +6,13 @@ import io.coffer.common.chunk.remote.ChunkClientOptions;
 import io.coffer.common.chunk.remote.RemoteChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metadata.remote.ClusterMapWatch;
 import io.coffer.common.metadata.remote.Connector;
 import io.coffer.common.net.EventLoops;
 import io.coffer.common.relay.RelayClient;
@@ -62,6 +64,7 @@ final class JoinedNode implements AutoCloseable {
     private final ClusterClock clock;
     private final ClusterTls tls;
     private final Metaservers metaservers;
+    private final Signal mapChanged = new Signal();
 
     private JoinedNode(
             NodeConfig config,
@@ -197,9 +200,15 @@ final class JoinedNode implements AutoCloseable {
     }
 
     /** From now on the certificate is renewed at the metaservers of this map, too, and the nodes that it tells of as removed are refused. Once. */
-    void follow(Supplier<ClusterMap> map) {
-        metaservers.follow(map);
+    void follow(ClusterMapWatch watch) {
+        metaservers.follow(watch::current);
+        watch.listen(_ -> mapChanged.raise());
         renewal.start();
+    }
+
+    /** Is raised for each new map of {@link #follow}. */
+    Signal mapChanged() {
+        return mapChanged;
     }
 
     boolean isRemoved(NodeId node) {
@@ -276,7 +285,7 @@ final class JoinedNode implements AutoCloseable {
                 clusterKey(),
                 rootKeys,
                 directory,
-                new RelayClient(identity().node(), connector(), map),
+                new RelayClient(identity().node(), connector(), map, mapChanged),
                 () -> Optional.of(identity()));
     }
 

@@ -109,7 +109,7 @@ public final class MetaserverProcess implements RoleProcess {
                             new NodeAdmission(client, key, CertificateAuthority.NODE_LIFE, meta.clock(), random)),
                     environment.removal()::tell,
                     random);
-            node.follow(meta.watch()::current);
+            node.follow(meta.watch());
             meta.watch().listen(stored::update);
             stored.update(meta.watch().current());
 

@@ -2,6 +2,7 @@ package io.coffer.deploy.node;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Scheduler;
@@ -14,7 +15,9 @@ import org.slf4j.LoggerFactory;
 /** Registers a running dataserver again when the cluster map doesn't have it as it is, which happens when the metadata were restored from a backup. */
 final class Presence {
     private static final Logger LOG = LoggerFactory.getLogger(Presence.class);
-    private static final Duration LOOKS = Duration.ofSeconds(1);
+
+    /** Each new map causes a check, so this is only a fallback. */
+    private static final Duration LOOKS = Duration.ofMinutes(1);
 
     private final Node self;
     private final Supplier<ClusterMap> maps;
@@ -38,12 +41,14 @@ final class Presence {
 
     /** Registers the process, and keeps it registered until the result is closed. */
     static Scheduler.Running register(
-            Scheduler scheduler, Node self, Supplier<ClusterMap> maps, Registering registering)
+            Scheduler scheduler, Node self, Supplier<ClusterMap> maps, Signal mapChanged, Registering registering)
             throws StartException, InterruptedException {
         registering.run();
         Presence presence = new Presence(self, maps, registering);
-        return scheduler.start(
-                Job.every(JobKind.REGISTRATION, LOOKS, presence::check).abandonedAfter(Duration.ZERO));
+        return scheduler.start(Job.every(JobKind.REGISTRATION, LOOKS, presence::check)
+                .firstAfter(Duration.ZERO)
+                .wokenBy(mapChanged)
+                .abandonedAfter(Duration.ZERO));
     }
 
     private void check() throws InterruptedException {

@@ -5,6 +5,7 @@ import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.concurrent.ElasticPool;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Scheduler;
@@ -20,9 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -202,15 +200,12 @@ public final class Background implements Closeable, Measured {
 
     /** Threads that exist only while they have work. They are platform threads, because calls within this process reach native code. */
     private static ExecutorService threads(String prefix, int count) {
-        ThreadPoolExecutor threads = new ThreadPoolExecutor(
+        // At most one call for each disk or group waits.
+        return new ElasticPool(
+                Thread.ofPlatform().daemon().name(prefix, 0).factory(),
                 count,
-                count,
-                10,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(), // at most one call for each disk or group
-                Thread.ofPlatform().daemon().name(prefix, 0).factory());
-        threads.allowCoreThreadTimeOut(true);
-        return threads;
+                ElasticPool.UNBOUNDED,
+                Duration.ofSeconds(10));
     }
 
     private static List<DiskStatus> disks(ChunkStores stores, Node node) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.remote.Connector;
 import io.coffer.common.relay.NotListeningException;
@@ -67,7 +68,10 @@ final class RelayRpcTest {
 
     private Relay listening(NodeIdentity identity, Relay.Responder responder) {
         Relay relay = new RelayClient(
-                identity.node(), connector(identity), () -> ClusterMap.of(1, metaservers, List.of(), List.of()));
+                identity.node(),
+                connector(identity),
+                () -> ClusterMap.of(1, metaservers, List.of(), List.of()),
+                new Signal());
         opened.add(relay.listen(new Scheduler(Ticker.SYSTEM, WallClock.SYSTEM), responder));
         return relay;
     }

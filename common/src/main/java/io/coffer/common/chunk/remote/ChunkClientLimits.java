@@ -16,6 +16,12 @@ final class ChunkClientLimits {
     /** How often a connection pings its peer and checks its streams for timeouts. */
     static final Duration TICK = Duration.ofMillis(500);
 
+    /** A connection keeps that pace for this long after a read or write, so that the next one rarely has to wait for a dead peer. */
+    static final Duration IN_USE = Duration.ofSeconds(30);
+
+    /** How often an unused connection pings. A server closes it after ten seconds of silence. */
+    static final Duration RESTING_TICK = Duration.ofSeconds(3);
+
     /** A peer that is silent for this long, which is four missed pings, is considered dead. */
     static final Duration SILENCE = Duration.ofSeconds(2);
 

@@ -205,11 +205,6 @@ final class LocalReads implements AutoCloseable {
         }
     }
 
-    /** Closes idle files, so that unmounting a disk does not wait for readers. Call it every second. */
-    void tick() {
-        files.closeIdle();
-    }
-
     @Override
     public void close() {
         files.close();

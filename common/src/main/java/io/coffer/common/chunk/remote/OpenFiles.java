@@ -1,5 +1,7 @@
 package io.coffer.common.chunk.remote;
 
+import io.coffer.common.concurrent.Alarm;
+import io.coffer.common.concurrent.Threads;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.io.StorageFile;
 import java.io.IOException;
@@ -16,8 +18,11 @@ import org.slf4j.LoggerFactory;
 final class OpenFiles implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OpenFiles.class);
 
+    private static final Duration CHECKS = Duration.ofSeconds(1);
+
     private final int max;
     private final long idleNanos;
+    private final Alarm alarm = new Alarm(this::closeIdle);
 
     /** The one that was used longest ago first; guarded by this, as is the rest. */
     private final Map<String, Open> open = new LinkedHashMap<>(16, 0.75f, true);
@@ -50,6 +55,7 @@ final class OpenFiles implements AutoCloseable {
         synchronized (this) {
             if (!closed && open.putIfAbsent(path, fresh) == null) {
                 superfluous = eldest();
+                alarm.within(CHECKS);
             }
             known = ifOpen(path);
         }
@@ -80,13 +86,21 @@ final class OpenFiles implements AutoCloseable {
         return eldest;
     }
 
-    void closeIdle() {
+    /** Closes idle files, so that unmounting a disk does not wait for readers. A disk that hangs must not stop the timer. */
+    private void closeIdle() {
         List<Open> idle = new ArrayList<>();
         long now = System.nanoTime();
         synchronized (this) {
             open.values().removeIf(file -> now - file.usedNanos > idleNanos && idle.add(file));
+            if (!open.isEmpty()) {
+                alarm.within(CHECKS);
+            }
         }
-        idle.forEach(OpenFiles::close);
+        if (!idle.isEmpty()) {
+            Threads.PLATFORM
+                    .unstarted("close-files", () -> idle.forEach(OpenFiles::close))
+                    .start();
+        }
     }
 
     private static void close(Open file) {

@@ -10,11 +10,11 @@ import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.chunk.wire.OutboundFrame;
 import io.coffer.common.chunk.wire.ProtocolException;
 import io.coffer.common.codec.IdCodec;
+import io.coffer.common.concurrent.Alarm;
 import io.coffer.common.id.NodeId;
 import io.coffer.proto.rpc.ChunkMessages;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -49,8 +49,12 @@ final class PeerConnection implements FrameReceiver {
     private @Nullable ClientStream receiving;
 
     private SilenceDetector hearing = new SilenceDetector(System.nanoTime());
-    private @Nullable Future<?> ticking;
+    private final Alarm alarm;
 
+    /** Whether no frame is expected, so that silence means nothing. Changed on the event loop. */
+    private volatile boolean resting;
+
+    private volatile long usedNanos = System.nanoTime() - ChunkClientLimits.IN_USE.toNanos();
     private volatile int window;
     private volatile int maxStreams;
     private volatile boolean reachesFiles;
@@ -62,6 +66,7 @@ final class PeerConnection implements FrameReceiver {
     PeerConnection(Channel channel, NodeId peer) {
         this.channel = channel;
         this.peer = peer;
+        this.alarm = new Alarm(channel.eventLoop(), this::tick);
     }
 
     /** Completes when requests can be sent. */
@@ -71,9 +76,7 @@ final class PeerConnection implements FrameReceiver {
 
     /** The connection (with its TLS) stands. On the event loop. */
     void begin(ChunkClient client) {
-        hearing = new SilenceDetector(System.nanoTime());
-        long tick = ChunkClientLimits.TICK.toMillis();
-        ticking = channel.eventLoop().scheduleAtFixedRate(this::tick, tick, tick, TimeUnit.MILLISECONDS);
+        expectFrames();
         send(
                 OutboundFrame.of(
                         ChunkTransport.ALLOCATOR,
@@ -111,6 +114,38 @@ final class PeerConnection implements FrameReceiver {
         if (why != null) {
             streams.remove(stream.id());
             throw lost(why);
+        }
+        if (!(stream instanceof CallStream)) {
+            usedNanos = System.nanoTime();
+        }
+        if (resting) {
+            channel.eventLoop().execute(this::wake);
+        }
+    }
+
+    private void wake() {
+        if (resting) {
+            expectFrames();
+        }
+    }
+
+    private void expectFrames() {
+        resting = false;
+        hearing = new SilenceDetector(System.nanoTime());
+        alarm.within(ChunkClientLimits.TICK);
+    }
+
+    /** Call it after a frame has shown that the peer is alive. */
+    private void restIfUnused(long nowNanos) {
+        if (resting || nowNanos - usedNanos < ChunkClientLimits.IN_USE.toNanos() || !streams.isEmpty()) {
+            return;
+        }
+        resting = true;
+        alarm.clear();
+        alarm.within(ChunkClientLimits.RESTING_TICK);
+        // A stream that was opened just now may not have seen the flag.
+        if (!streams.isEmpty()) {
+            wake();
         }
     }
 
@@ -172,6 +207,7 @@ final class PeerConnection implements FrameReceiver {
     }
 
     private void tick() {
+        wake();
         long now = System.nanoTime();
         if (hearing.isSilent(now)) {
             silent = true;
@@ -179,6 +215,7 @@ final class PeerConnection implements FrameReceiver {
             channel.close();
             return;
         }
+        alarm.within(ChunkClientLimits.TICK);
         send(OutboundFrame.of(ChunkTransport.ALLOCATOR, FrameType.PING, 0), true);
         for (ClientStream stream : streams.values()) {
             if (stream.isLate(now)) {
@@ -191,12 +228,19 @@ final class PeerConnection implements FrameReceiver {
     @Override
     public void frame(FrameType type, int stream, ByteBuffer head, int bodyBytes)
             throws ProtocolException, InvalidProtocolBufferException {
-        hearing.heard(System.nanoTime());
+        long now = System.nanoTime();
+        hearing.heard(now);
         receiving = null;
         if (stream == 0) {
             own(type, head);
-            return;
+        } else {
+            deliver(type, stream, head, bodyBytes);
         }
+        restIfUnused(now);
+    }
+
+    private void deliver(FrameType type, int stream, ByteBuffer head, int bodyBytes)
+            throws ProtocolException, InvalidProtocolBufferException {
         ClientStream addressed = streams.get(stream);
         if (addressed == null) {
             return; // given up meanwhile
@@ -266,9 +310,7 @@ final class PeerConnection implements FrameReceiver {
             return;
         }
         closed = why;
-        if (ticking != null) {
-            ticking.cancel(false);
-        }
+        alarm.close();
         LOG.debug("connection with node {} at {} ended: {}", peer, channel.remoteAddress(), why);
         welcomed.completeExceptionally(lost(why));
         for (ClientStream stream : streams.values()) {

@@ -21,7 +21,6 @@ import io.coffer.common.hardware.HardwareReport;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.net.EventLoops;
 import io.coffer.common.trace.Work;
 import io.coffer.proto.rpc.ChunkMessages;
 import java.nio.ByteBuffer;
@@ -29,8 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -45,7 +42,6 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
     private final PeerLink small;
     private final List<PeerLink> bulk;
     private final LocalReads local;
-    private final Future<?> ticking;
     private final AtomicInteger turns = new AtomicInteger();
 
     RemoteChunkStore(ChunkClient client, DataserverAddress peer) {
@@ -56,7 +52,6 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
                 .limit(client.options().bulkConnections())
                 .toList();
         this.local = new LocalReads(peer);
-        this.ticking = EventLoops.CHUNKS.group().scheduleWithFixedDelay(local::tick, 1, 1, TimeUnit.SECONDS);
     }
 
     /** Bytes read so far out of the files of a dataserver on this host. */
@@ -413,7 +408,6 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
     /** Fails the running requests. */
     @Override
     public void close() {
-        ticking.cancel(false);
         local.close();
         small.close();
         bulk.forEach(PeerLink::close);

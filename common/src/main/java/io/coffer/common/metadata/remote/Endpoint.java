@@ -1,5 +1,6 @@
 package io.coffer.common.metadata.remote;
 
+import io.coffer.common.concurrent.Alarm;
 import io.coffer.common.time.Ticker;
 import io.coffer.proto.rpc.MetadataGrpc;
 import io.coffer.proto.rpc.MetadataMessages.PingReply;
@@ -27,6 +28,7 @@ final class Endpoint {
     private final Ticker ticker;
     private final GroupTime time;
     private final ReentrantLock lock = new ReentrantLock();
+    private final Alarm alarm = new Alarm(this::tick);
 
     private @Nullable Connection connection;
     private boolean closed;
@@ -153,6 +155,7 @@ final class Endpoint {
             Connection open = connect();
             if (open != null && open.owed++ == 0) {
                 open.heardNanos = ticker.nanos();
+                alarm.within(MetadataClientLimits.TICK);
             }
             return open;
         } finally {
@@ -221,12 +224,15 @@ final class Endpoint {
         broken.channel.shutdownNow();
     }
 
-    /** Looks for calls whose time is up, and asks a silent server whether it is alive. Call it a few times per second. */
-    void tick() {
+    /** Looks for calls whose time is up, and asks a silent server whether it is alive. It repeats while answers are owed or the server is suspect. */
+    private void tick() {
         Connection asked;
         Duration timeout;
         lock.lock();
         try {
+            if (suspect || connection != null && connection.owed > 0) {
+                alarm.within(MetadataClientLimits.TICK);
+            }
             expire(connection);
             asked = suspect && usableFromNanos - ticker.nanos() <= 0 ? connect() : connection;
             if (asked == null || asked.pinging || !suspect && !isSilent(asked)) {
@@ -281,6 +287,7 @@ final class Endpoint {
                 pinged.pinging = false;
                 suspect |= pinged == connection;
                 drop(pinged, "it doesn't answer");
+                alarm.within(MetadataClientLimits.TICK);
             } finally {
                 lock.unlock();
             }
@@ -291,6 +298,7 @@ final class Endpoint {
         lock.lock();
         try {
             closed = true;
+            alarm.close();
             Connection open = connection;
             connection = null;
             if (open != null) {

@@ -123,8 +123,8 @@ final class Endpoints {
         return new ArrayList<>(endpoints.values());
     }
 
-    void tick() {
-        endpoints.values().forEach(Endpoint::tick);
+    boolean isClosed() {
+        return closed;
     }
 
     void close() {

@@ -16,7 +16,7 @@ final class MetadataClientLimits {
     /** The same for a new connection to a silent server, on which no call waits. A busy server would otherwise never finish a handshake. */
     static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(4);
 
-    /** How often connections are checked for silence. */
+    /** How often a connection that owes an answer is checked for silence. */
     static final Duration TICK = Duration.ofMillis(250);
 
     /** The first pause before a failed server is tried again. */

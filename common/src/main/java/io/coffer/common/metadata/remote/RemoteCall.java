@@ -1,5 +1,6 @@
 package io.coffer.common.metadata.remote;
 
+import io.coffer.common.concurrent.Alarm;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
@@ -20,9 +21,6 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class RemoteCall<R extends Reply> {
     private final Endpoints endpoints;
-    private final ScheduledExecutorService timer;
     private final Ticker ticker;
     private final GroupId group;
 
@@ -59,7 +56,6 @@ final class RemoteCall<R extends Reply> {
 
     RemoteCall(
             Endpoints endpoints,
-            ScheduledExecutorService timer,
             Ticker ticker,
             GroupId group,
             @Nullable NodeId follower,
@@ -68,7 +64,6 @@ final class RemoteCall<R extends Reply> {
             CompletableFuture<R> result,
             Duration deadline) {
         this.endpoints = endpoints;
-        this.timer = timer;
         this.ticker = ticker;
         this.group = group;
         this.follower = follower;
@@ -121,13 +116,13 @@ final class RemoteCall<R extends Reply> {
 
     private void pause(long left) {
         asked.clear();
-        try {
-            timer.schedule(
-                    () -> Thread.startVirtualThread(this::next), Math.min(pauseNanos, left), TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException e) {
+        if (endpoints.isClosed()) {
             fail("the client is closed");
+            return;
         }
+        Duration pause = Duration.ofNanos(Math.min(pauseNanos, left));
         pauseNanos = Math.min(2 * pauseNanos, MetadataClientLimits.LONGEST_PAUSE.toNanos());
+        new Alarm(() -> Thread.startVirtualThread(this::next)).within(pause);
     }
 
     private void fail(String why) {

@@ -3,7 +3,6 @@ package io.coffer.common.metadata.remote;
 import com.google.protobuf.MessageLite;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.codec.IdCodec;
-import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.concurrent.Outcomes;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
@@ -33,8 +32,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -58,8 +55,6 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
     private final Ticker ticker;
     private final GroupTime time = new GroupTime();
     private final Endpoints endpoints;
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(new NamedThreads("metadata-client"));
     private final AtomicInteger calls = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
     private final ClusterMapWatch watch;
@@ -86,8 +81,6 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
         this.settings = settings;
         this.ticker = ticker;
         this.endpoints = new Endpoints(connector, seeds, ticker, time);
-        long tick = MetadataClientLimits.TICK.toMillis();
-        timer.scheduleWithFixedDelay(endpoints::tick, tick, tick, TimeUnit.MILLISECONDS);
         this.watch = new ClusterMapWatch(endpoints);
         watch.listen(endpoints::update);
         watch.start();
@@ -206,7 +199,7 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
                     MetadataUnavailableException.overloaded("too many metadata calls are in flight"));
             return result;
         }
-        new RemoteCall<>(endpoints, timer, ticker, group, follower, what, send, result, settings.deadline()).start();
+        new RemoteCall<>(endpoints, ticker, group, follower, what, send, result, settings.deadline()).start();
         return result;
     }
 
@@ -221,6 +214,5 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
     public void close() {
         watch.close();
         endpoints.close();
-        timer.shutdownNow();
     }
 }

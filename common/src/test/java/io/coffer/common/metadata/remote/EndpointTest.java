@@ -42,18 +42,15 @@ final class EndpointTest {
                 new GroupTime());
         try {
             endpoint.begin();
-            tickUntilUsable(endpoint, false);
-            tickUntilUsable(endpoint, true);
+            awaitUsable(endpoint, false);
+            awaitUsable(endpoint, true);
         } finally {
             endpoint.close();
             server.shutdownNow();
         }
     }
 
-    private static void tickUntilUsable(Endpoint endpoint, boolean expected) {
-        await().atMost(Duration.ofSeconds(30)).until(() -> {
-            endpoint.tick();
-            return endpoint.isUsable() == expected;
-        });
+    private static void awaitUsable(Endpoint endpoint, boolean expected) {
+        await().atMost(Duration.ofSeconds(30)).until(() -> endpoint.isUsable() == expected);
     }
 }

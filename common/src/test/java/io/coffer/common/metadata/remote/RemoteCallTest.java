@@ -20,8 +20,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +30,6 @@ final class RemoteCallTest {
     private static final GroupId GROUP = new GroupId(1);
 
     private final ManualTime time = new ManualTime(0);
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
 
     /** Two servers, to which nothing is sent: channels connect with their first call. */
     private final List<ServerSocket> servers = List.of(socket(), socket());
@@ -54,7 +51,6 @@ final class RemoteCallTest {
     @AfterEach
     void close() throws IOException {
         endpoints.close();
-        timer.shutdownNow();
         for (ServerSocket server : servers) {
             server.close();
         }
@@ -66,7 +62,6 @@ final class RemoteCallTest {
         CompletableFuture<Reply> result = new CompletableFuture<>();
         new RemoteCall<>(
                         endpoints,
-                        timer,
                         time,
                         GROUP,
                         null,

@@ -111,6 +111,11 @@ final class Backlog {
         return lines.size();
     }
 
+    /** Whether a notice of dropped records is still to be written. */
+    boolean owesNotice() {
+        return !untold.isEmpty();
+    }
+
     long dropped(DropReason reason) {
         return dropped.getOrDefault(reason, 0L);
     }

@@ -3,6 +3,7 @@ package io.coffer.gateway.core.audit;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -17,11 +18,12 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings records to one sink, on a thread of its own. Requests only add to a bounded queue, so a slow sink does not hold up the
+ * Brings records to one sink, on a thread of its own while there are any. Requests only add to a bounded queue, so a slow sink does not hold up the
  * other sinks. A batch that fails is offered again until it is taken. The series take turns, but changes go first after a failure and at the stop. Thread-safe; the backlogs are guarded by this.
  */
 public final class Destination implements Measured {
@@ -38,7 +40,7 @@ public final class Destination implements Measured {
     /** How long records are gathered before they are written, which bounds the number of syncs and calls. */
     private static final Duration GATHER = Duration.ofMillis(100);
 
-    /** How often an idle thread looks whether a notice of dropped records is due. */
+    /** An idle thread ends after this time, or looks again whether a notice of dropped records is due. */
     private static final Duration IDLE = Duration.ofSeconds(1);
 
     private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
@@ -56,13 +58,16 @@ public final class Destination implements Measured {
     private final InstantSource clock;
     private final Ticker ticker;
     private final Map<Series, Backlog> backlogs = new EnumMap<>(Series.class);
-    private final Thread writer;
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final LongAdder written =
             metrics.counter("coffer.audit.written", "Records that the destination has accepted");
     private final LongAdder failures =
             metrics.counter("coffer.audit.failures", "Attempts to deliver records that failed");
     private boolean failing;
+    private boolean started;
+
+    /** Null while the destination is idle. */
+    private @Nullable Thread writer;
 
     /** The series that was served longest ago comes first. */
     private final List<Series> inTurn = new ArrayList<>(List.of(Series.values()));
@@ -90,17 +95,24 @@ public final class Destination implements Measured {
                                 () -> dropped(series, reason));
             }
         }
-        this.writer = Thread.ofPlatform().name("audit-" + sink.name()).daemon().unstarted(this::run);
         metrics.gauge("coffer.audit.waiting", "Records that wait for the destination", this::waiting);
     }
 
-    void start() {
-        writer.start();
+    synchronized void start() {
+        started = true;
+        wakeWriter();
+    }
+
+    private synchronized void wakeWriter() {
+        notifyAll();
+        if (writer == null && started) {
+            writer = Thread.ofPlatform().name("audit-" + sink.name()).daemon().start(this::run);
+        }
     }
 
     /** Returns false if the owner's share of the queue is full, so that the lines are dropped. */
     synchronized boolean add(Series series, String owner, List<byte[]> lines) {
-        notifyAll();
+        wakeWriter();
         return backlog(series).add(owner, lines);
     }
 
@@ -124,23 +136,25 @@ public final class Destination implements Measured {
 
     synchronized void leaveOut(Series series) {
         backlog(series).drop(DropReason.LIMIT, 1);
+        if (writer == null) {
+            wakeWriter();
+        }
     }
 
     /** Lets the writer end as soon as it has delivered everything. */
     synchronized void beginStop() {
         stopping.countDown();
-        notifyAll();
+        wakeWriter();
     }
 
     /** Waits for the writer. Changes that the sink has not taken by then are written to the process's log, so that they are not lost. */
     void awaitStop(Duration patience) {
-        try {
-            if (!writer.join(patience)) {
-                writer.interrupt();
-            }
-        } catch (InterruptedException e) {
-            writer.interrupt();
-            Thread.currentThread().interrupt();
+        Thread last;
+        synchronized (this) {
+            last = writer;
+        }
+        if (last != null) {
+            end(last, patience);
         }
         if (waiting() > 0) {
             LOG.error("the audit log's {} has not taken {} records before the stop", name(), waiting());
@@ -148,11 +162,22 @@ public final class Destination implements Measured {
         }
     }
 
+    private static void end(Thread thread, Duration patience) {
+        try {
+            if (!thread.join(patience)) {
+                thread.interrupt();
+            }
+        } catch (InterruptedException e) {
+            thread.interrupt();
+            Thread.currentThread().interrupt();
+        }
+    }
+
     private void run() {
-        try (sink) {
+        try (Closeable _ = this::closeUnlessIdle) {
             Duration pause = GATHER;
             int attemptsLeft = LAST_ATTEMPTS;
-            while (awaitWork() && attemptsLeft > 0) {
+            while (attemptsLeft > 0 && awaitWork()) {
                 stopping.await(pause.toNanos(), TimeUnit.NANOSECONDS);
                 boolean last = isStopping();
                 if (deliverAll()) {
@@ -167,10 +192,24 @@ public final class Destination implements Measured {
         }
     }
 
-    /** Returns false when the process stops and nothing is left. */
+    private void closeUnlessIdle() throws IOException {
+        boolean last;
+        synchronized (this) {
+            last = Thread.currentThread().equals(writer);
+        }
+        if (last) {
+            sink.close();
+        }
+    }
+
+    /** Returns false when nothing is left, and the process stops or this thread has been idle for long enough. */
     private synchronized boolean awaitWork() throws InterruptedException {
-        while (next().isEmpty()) {
+        for (boolean waited = false; next().isEmpty(); waited = true) {
             if (isStopping()) {
+                return false;
+            }
+            if (waited && backlogs.values().stream().noneMatch(Backlog::owesNotice)) {
+                writer = null;
                 return false;
             }
             wait(IDLE.toMillis());

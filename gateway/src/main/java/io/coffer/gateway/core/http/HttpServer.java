@@ -1,5 +1,6 @@
 package io.coffer.gateway.core.http;
 
+import io.coffer.common.concurrent.Alarm;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.net.EventLoops;
@@ -24,8 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -78,7 +77,8 @@ public final class HttpServer implements AutoCloseable, Measured {
     private final EventLoops loops;
     private final List<Channel> listening = new ArrayList<>();
     private final List<Port> ports = new ArrayList<>();
-    private final Future<?> checking;
+    private final Alarm checking;
+    private final Duration tick;
     private final @Nullable ServerTls tls;
     private final Predicate<InetAddress> proxies;
     private final BooleanSupplier shortOfMemory;
@@ -177,6 +177,8 @@ public final class HttpServer implements AutoCloseable, Measured {
         this.shortOfMemory = settings.shortOfMemory();
         this.allocator = new PooledByteBufAllocator(
                 true, 0, loops.threads(), PAGE_BYTES, MAX_ORDER, SMALL_CACHE, NORMAL_CACHE, false);
+        this.tick = tick(settings.limits());
+        this.checking = new Alarm(loops.group().next(), this::checkTimes);
         boolean bound = false;
         try {
             for (Port port : settings.ports()) {
@@ -191,8 +193,7 @@ public final class HttpServer implements AutoCloseable, Measured {
                 release();
             }
         }
-        long tick = tick(settings.limits()).toNanos();
-        this.checking = loops.group().next().scheduleAtFixedRate(this::checkTimes, tick, tick, TimeUnit.NANOSECONDS);
+        checking.within(tick);
         for (Port port : ports) {
             LOG.info(
                     "{} listens on {} ({}, {})",
@@ -251,6 +252,7 @@ public final class HttpServer implements AutoCloseable, Measured {
         HttpCounters counters = context.counters();
         counters.accepted.increment();
         counters.connections.incrementAndGet();
+        checking.within(tick);
         channel.closeFuture().addListener(_ -> counters.connections.decrementAndGet());
         if (counters.connections.get() - refused.size() > context.limits().maxConnections()
                 && !connections.evictIdle()) {
@@ -277,7 +279,11 @@ public final class HttpServer implements AutoCloseable, Measured {
         }
     }
 
+    /** Repeats while there are connections, and always with TLS, because the next connection must find a renewed certificate ready. */
     private void checkTimes() {
+        if (tls != null || context.counters().connections.get() > 0) {
+            checking.within(tick);
+        }
         long now = System.nanoTime();
         if (tls != null) {
             tls.lookNowAndThen(now);
@@ -391,7 +397,6 @@ public final class HttpServer implements AutoCloseable, Measured {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        checking.cancel(false);
         release();
         return finished;
     }
@@ -401,6 +406,7 @@ public final class HttpServer implements AutoCloseable, Measured {
     }
 
     private void release() {
+        checking.close();
         if (tls != null) {
             tls.close();
         }

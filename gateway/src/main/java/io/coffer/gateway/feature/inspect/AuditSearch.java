@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.inspect;
 
 import io.coffer.common.cluster.Node;
+import io.coffer.common.concurrent.ElasticPool;
 import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.seal.Sealer;
@@ -14,6 +15,7 @@ import io.coffer.gateway.store.peer.Omission;
 import io.coffer.gateway.store.peer.Peers;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -22,10 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,15 +59,7 @@ public final class AuditSearch {
 
     /** Scans have their own threads, so that neither their work nor a hanging disk takes those of requests. Idle ones end. */
     private static Executor scanners() {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                THREADS,
-                THREADS,
-                10,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(QUEUED),
-                new NamedThreads("audit-search"));
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
+        return new ElasticPool(new NamedThreads("audit-search"), THREADS, QUEUED, Duration.ofSeconds(10));
     }
 
     /**

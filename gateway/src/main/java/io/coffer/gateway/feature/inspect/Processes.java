@@ -2,15 +2,14 @@ package io.coffer.gateway.feature.inspect;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.concurrent.ElasticPool;
+import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.gateway.store.peer.Peers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /** Reads the reports and changes the log levels of all nodes, including dataservers, and answers for this one. Thread-safe. */
 public final class Processes {
@@ -54,13 +53,8 @@ public final class Processes {
         this.peers = peers;
         this.view = view;
         // A platform thread, because a report is most needed when the virtual threads are stuck.
-        Executor reporter = new ThreadPoolExecutor(
-                0,
-                1,
-                1,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(MAX_WAITING_REPORTS),
-                Thread.ofPlatform().name("process-report").daemon().factory());
+        Executor reporter =
+                new ElasticPool(new NamedThreads("process-report"), 1, MAX_WAITING_REPORTS, Duration.ofSeconds(1));
         this.reports = peers.serve(
                 new Peers.Topic<>("process-report", ReportQuestion.class, Report.class, this::report, reporter));
         this.levels = peers.serve(

@@ -1,17 +1,17 @@
 package io.coffer.gateway.feature.delivery.cache;
 
+import io.coffer.common.concurrent.ElasticPool;
+import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.io.CountedBytes;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.time.Ticker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
@@ -66,13 +66,7 @@ final class DiskBlocks implements AutoCloseable {
     }
 
     private static ExecutorService pool(String name, int threads) {
-        return new ThreadPoolExecutor(
-                threads,
-                threads,
-                0,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(MAX_WAITING),
-                Thread.ofPlatform().daemon().name(name + "-", 0).factory());
+        return new ElasticPool(new NamedThreads(name), threads, MAX_WAITING, Duration.ofSeconds(10));
     }
 
     long bytes() {
