@@ -1,5 +1,6 @@
 package io.coffer.metaserver;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
@@ -48,6 +49,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -103,6 +105,8 @@ final class ClusterMember implements Closeable, Measured {
 
     /** The configured protection policies. They are read from the system group, so they are not known at the start. */
     private volatile Supplier<List<String>> policies = List::of;
+
+    private volatile @Nullable HeartbeatSender sender;
 
     private ClusterMember(Parts parts) {
         this.identity = parts.identity();
@@ -162,7 +166,7 @@ final class ClusterMember implements Closeable, Measured {
                 parts.queries(),
                 parts.feed(),
                 remote.watch()::current,
-                heartbeat -> heard(parts.versions(), heartbeat));
+                (heartbeat, carried) -> heard(parts, heartbeat, carried));
         services.add(metadata);
         services.add(new GroupsRpc(here));
         services.add(new ImagesRpc(parts.images()));
@@ -173,8 +177,10 @@ final class ClusterMember implements Closeable, Measured {
         opened.push(metadata);
         opened.push(parts.feed());
         opened.push(this::handOver);
-        opened.push(HeartbeatSender.start(
-                remote, millis -> new Heartbeat(self.id(), List.of(), millis, config.versions()), clock, removed));
+        HeartbeatSender own = HeartbeatSender.start(
+                remote, millis -> new Heartbeat(self.id(), List.of(), millis, config.versions()), clock, removed);
+        opened.push(own);
+        sender = own;
         GroupHost.All hosts = node ->
                 node.id().equals(self.id()) ? here : new RemoteGroupHost(() -> remote.channel(node.id()), node.label());
         ClusterBackground background = ClusterBackground.start(
@@ -197,16 +203,30 @@ final class ClusterMember implements Closeable, Measured {
      * Hears a node while this server leads the system group. One whose program doesn't know the cluster's version is told the same as one that was
      * removed: that ends it, also if its release has never heard of versions.
      */
-    private CompletableFuture<TimeReply> heard(NodeVersions versions, Heartbeat heartbeat) {
+    private CompletableFuture<TimeReply> heard(Parts parts, Heartbeat heartbeat, List<Heartbeat> carried) {
         int version = raft.group(GroupId.SYSTEM).map(ConsensusGroup::version).orElse(KnownVersions.FIRST);
-        if (version > KnownVersions.FIRST && !heartbeat.versions().include(version)) {
+        if (!knows(heartbeat, version)) {
             return CompletableFuture.failedFuture(new RefusedException(
                     Refusal.NODE_REMOVED,
                     "the cluster is at version " + version + ", and the program of node " + heartbeat.node() + " knows "
                             + heartbeat.versions() + ": run a release that knows it"));
         }
-        versions.heard(heartbeat.node(), heartbeat.versions());
-        return CompletableFuture.completedFuture(new TimeReply(heartbeats.received(heartbeat)));
+        // A carried node that has to end is left out. It then calls by itself, and is told why.
+        ClusterMap map = remote.watch().current();
+        List<Heartbeat> accepted = carried.stream()
+                .filter(other -> knows(other, version) && !map.removed().containsKey(other.node()))
+                .toList();
+        for (Heartbeat other : accepted) {
+            parts.versions().heard(other.node(), other.versions());
+            heartbeats.received(other);
+        }
+        parts.versions().heard(heartbeat.node(), heartbeat.versions());
+        return CompletableFuture.completedFuture(new TimeReply(
+                heartbeats.received(heartbeat), parts.feed().revision(), accepted.size() == carried.size()));
+    }
+
+    private static boolean knows(Heartbeat heartbeat, int version) {
+        return version <= KnownVersions.FIRST || heartbeat.versions().include(version);
     }
 
     /** Puts itself on the map, however long that takes. */
@@ -262,6 +282,11 @@ final class ClusterMember implements Closeable, Measured {
     /** All groups of the cluster, and the map. */
     RemoteMetadataClient remote() {
         return remote;
+    }
+
+    /** Sends the heartbeats of this server. */
+    HeartbeatSender sender() {
+        return Objects.requireNonNull(sender);
     }
 
     /** Tells the protection policies that the size of the metadata groups follows. */

@@ -2,6 +2,7 @@ package io.coffer.metaserver;
 
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.RequestId;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
@@ -33,9 +34,12 @@ final class LocalMetadataClient implements MetadataClient {
     private final MetadataSpace space;
     private final VersionGate versions;
     private final Executor queries;
+    private final Changes changes;
 
     /** @param queries runs the queries that must wait for a disk or a leadership check */
-    LocalMetadataClient(GroupMembers members, MetadataSpace space, VersionGate versions, Executor queries) {
+    LocalMetadataClient(
+            GroupMembers members, MetadataSpace space, VersionGate versions, Executor queries, Changes changes) {
+        this.changes = changes;
         this.members = members;
         this.space = space;
         this.versions = versions;
@@ -123,6 +127,11 @@ final class LocalMetadataClient implements MetadataClient {
     @Override
     public boolean isSingleNode() {
         return true;
+    }
+
+    @Override
+    public Changes changes() {
+        return changes;
     }
 
     @Override

@@ -1,10 +1,12 @@
 package io.coffer.metaserver;
 
 import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.metaserver.command.ChangesHash;
+import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.CommandBatchCodec;
 import io.coffer.metaserver.command.Difference;
 import io.coffer.metaserver.command.Failures;
@@ -39,16 +41,23 @@ final class MachineState implements ReplicatedState {
     };
 
     private final GroupMachine machine;
+    private final Changes announced;
 
-    private MachineState(GroupMachine machine) {
+    private MachineState(GroupMachine machine, Changes announced) {
+        this.announced = announced;
         this.machine = machine;
     }
 
     static MachineState open(
-            GroupId group, String directory, StoreResources resources, MapListener map, NodeVersions nodes)
+            GroupId group,
+            String directory,
+            StoreResources resources,
+            MapListener map,
+            NodeVersions nodes,
+            Changes announced)
             throws IOException {
         try {
-            return new MachineState(GroupMachine.open(group, directory, resources, map, nodes));
+            return new MachineState(GroupMachine.open(group, directory, resources, map, nodes), announced);
         } catch (StoreException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -63,10 +72,23 @@ final class MachineState implements ReplicatedState {
     @Override
     public List<Outcome> apply(LogPosition at, ByteBuffer batch) throws IOException {
         try {
-            return machine.applyBatch(at.term(), at.index(), CommandBatchCodec.decode(batch));
+            CommandBatch commands = CommandBatchCodec.decode(batch);
+            List<Outcome> outcomes = machine.applyBatch(at.term(), at.index(), commands);
+            for (CommandBatch.Envelope envelope : commands.envelopes()) {
+                Changes.Kind kind = ChangeKinds.of(envelope.command());
+                if (kind != null) {
+                    announced.of(kind).note();
+                }
+            }
+            return outcomes;
         } catch (StoreException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    @Override
+    public void leadershipGained() {
+        announced.of(Changes.Kind.SETTINGS).note();
     }
 
     @Override

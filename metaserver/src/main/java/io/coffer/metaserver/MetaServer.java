@@ -2,11 +2,11 @@ package io.coffer.metaserver;
 
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.job.Scheduler;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
@@ -17,6 +17,7 @@ import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.metadata.remote.ClusterMapWatch;
 import io.coffer.common.metadata.remote.Connector;
+import io.coffer.common.metadata.remote.HeartbeatSender;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.rpc.PeerIdentity;
@@ -38,15 +39,12 @@ import io.coffer.metaserver.consensus.MetadataScrubber;
 import io.coffer.metaserver.consensus.RaftFigures;
 import io.coffer.metaserver.consensus.RaftNode;
 import io.coffer.metaserver.consensus.ReplicatedState;
-import io.coffer.metaserver.consensus.StoredGroups;
 import io.coffer.metaserver.image.ImageSource;
 import io.coffer.metaserver.image.LocalImages;
 import io.coffer.metaserver.image.MetadataImages;
 import io.coffer.metaserver.query.NodeVersions;
 import io.coffer.metaserver.rpc.MapFeed;
-import io.coffer.metaserver.store.GroupFormat;
 import io.coffer.metaserver.store.StoreResources;
-import io.coffer.metaserver.store.StoredFormat;
 import io.grpc.BindableService;
 import io.grpc.ServerBuilder;
 import java.io.Closeable;
@@ -115,6 +113,7 @@ public final class MetaServer implements Closeable, Measured {
             QueryThreads queries,
             MapFeed feed,
             NodeVersions versions,
+            Changes changes,
             ClusterClock clock,
             Ticker ticker,
             Deque<Closeable> opened) {
@@ -125,7 +124,7 @@ public final class MetaServer implements Closeable, Measured {
         this.members = members;
         this.space = space;
         this.queries = queries;
-        this.local = new LocalMetadataClient(members, space, new VersionGate(versions), queries);
+        this.local = new LocalMetadataClient(members, space, new VersionGate(versions), queries, changes);
         this.feed = feed;
         this.versions = versions;
         this.clock = clock;
@@ -206,14 +205,17 @@ public final class MetaServer implements Closeable, Measured {
             Ticker ticker,
             Deque<Closeable> opened)
             throws IOException {
-        requireKnown(directory, config.identity());
+        config.identity().requireKnownVersion(directory);
         config.identity().claim(directory);
         LocalImages.clear(directory);
         StoreResources resources = new StoreResources(config.cacheBytes(), config.writeBufferBytes());
         opened.push(resources::close);
         MapFeed feed = new MapFeed();
         NodeVersions versions = new NodeVersions(ticker, config.identity().node());
-        ReplicatedState.Opener opener = (group, path) -> MachineState.open(group, path, resources, feed, versions);
+        Changes changes = new Changes(ticker);
+        changes.setComplete(true);
+        ReplicatedState.Opener opener =
+                (group, path) -> MachineState.open(group, path, resources, feed, versions, changes);
         boolean founded = directory.exists(FOUNDED);
         List<GroupSpec> groups = founded ? List.of() : config.groups();
         MetaServerIdentity self = config.identity();
@@ -237,19 +239,8 @@ public final class MetaServer implements Closeable, Measured {
         QueryThreads queries = new QueryThreads();
         opened.push(queries);
         return new MetaServer(
-                config, directory, copies, raft, members, space, queries, feed, versions, clock, ticker, opened);
-    }
-
-    /** Leaves metadata alone that have gone on to a version of the cluster that this program doesn't know. */
-    private static void requireKnown(FileSystem directory, MetaServerIdentity identity) throws IOException {
-        for (String state : StoredGroups.states(directory, identity.cluster())) {
-            Optional<GroupFormat> format = StoredFormat.read(state);
-            if (format.isPresent() && !KnownVersions.OWN.include(format.get().version())) {
-                throw new UnknownVersionException("the metadata are of version "
-                        + format.get().version() + " of the cluster, and this program knows " + KnownVersions.OWN
-                        + ": run a release that knows it; nothing was changed");
-            }
-        }
+                config, directory, copies, raft, members, space, queries, feed, versions, changes, clock, ticker,
+                opened);
     }
 
     /**
@@ -387,6 +378,11 @@ public final class MetaServer implements Closeable, Measured {
     /** The cluster map of the cluster that was joined, kept up to date. */
     public ClusterMapWatch watch() {
         return requireCluster().remote().watch();
+    }
+
+    /** Sends the heartbeats of another role of this process with those of this server. */
+    public void carry(HeartbeatSender other) {
+        requireCluster().sender().carry(other);
     }
 
     private ClusterMember requireCluster() {

@@ -1,9 +1,13 @@
 package io.coffer.metaserver;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.FileSystem;
+import io.coffer.metaserver.consensus.StoredGroups;
+import io.coffer.metaserver.store.GroupFormat;
+import io.coffer.metaserver.store.StoredFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -95,5 +99,17 @@ public record MetaServerIdentity(ClusterId cluster, NodeId node) {
     private static UUID uuid(ByteBuffer in) {
         long high = in.getLong();
         return new UUID(high, in.getLong());
+    }
+
+    /** Refuses metadata of a cluster version that this program does not know, before anything is changed. */
+    void requireKnownVersion(FileSystem directory) throws IOException {
+        for (String state : StoredGroups.states(directory, cluster)) {
+            Optional<GroupFormat> format = StoredFormat.read(state);
+            if (format.isPresent() && !KnownVersions.OWN.include(format.get().version())) {
+                throw new UnknownVersionException("the metadata are of version "
+                        + format.get().version() + " of the cluster, and this program knows " + KnownVersions.OWN
+                        + ": run a release that knows it; nothing was changed");
+            }
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.coffer.metaserver;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Query;
@@ -41,6 +42,11 @@ final class NeighbourMetadataClient implements MetadataClient {
     @Override
     public <R extends Reply> CompletableFuture<R> query(GroupId group, Query<R> query) {
         return route(CallerRights.mayQuery(caller, MetadataCodec.encode(query))).query(group, query);
+    }
+
+    @Override
+    public Changes changes() {
+        return remote.changes();
     }
 
     @Override

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Reply;
@@ -56,6 +57,7 @@ class LocalMetadataClientTest {
         MetaServerConfig config = MetaServerConfig.alone(IDENTITY);
         FileSystem files = RealFileSystem.at(directory);
         NodeVersions versions = new NodeVersions(Ticker.SYSTEM, IDENTITY.node());
+        Changes changes = new Changes(Ticker.SYSTEM);
         try (StoreResources resources = new StoreResources(config.cacheBytes(), config.writeBufferBytes());
                 RaftNode raft = RaftNode.start(
                         files,
@@ -64,7 +66,7 @@ class LocalMetadataClientTest {
                         Optional.empty(),
                         Optional.empty(),
                         config.raft(),
-                        (group, path) -> MachineState.open(group, path, resources, MapListener.NONE, versions),
+                        (group, path) -> MachineState.open(group, path, resources, MapListener.NONE, versions, changes),
                         config.groups());
                 GroupMembers members = new GroupMembers(group -> new CommandBatcher(
                         group,
@@ -80,7 +82,8 @@ class LocalMetadataClientTest {
                     members,
                     new MetadataSpace(files::space, Ticker.SYSTEM, () -> {}),
                     new VersionGate(versions),
-                    queries));
+                    queries,
+                    changes));
         }
     }
 

@@ -16,6 +16,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.cluster.ClusterQuery.GetClusterMap;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.NodeCommand.SetGroup;
@@ -32,6 +33,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +43,35 @@ import org.junit.jupiter.api.io.TempDir;
 final class MetaClusterTest {
     @TempDir
     Path directory;
+
+    @Test
+    void writesAndNewLeadersEndTheCalmThatAClientSees() throws Exception {
+        try (MetaCluster cluster = new MetaCluster(directory, 1)) {
+            for (int i = 0; i < 3; i++) {
+                cluster.start(i);
+            }
+            cluster.awaitMembers(2, 0, 1, 2);
+            try (RemoteMetadataClient client = cluster.client()) {
+                Changes changes = client.changes();
+                AtomicInteger data = new AtomicInteger();
+                AtomicInteger settings = new AtomicInteger();
+                await().atMost(Servers.PATIENCE)
+                        .until(() -> Stream.of(Changes.Kind.values())
+                                .allMatch(kind -> changes.calm(kind).isPositive()));
+                changes.of(Changes.Kind.DATA).listen(data::incrementAndGet);
+                changes.of(Changes.Kind.SETTINGS).listen(settings::incrementAndGet);
+
+                MetaCluster.tell(client, GROUP, Servers.openPartitionCommand());
+                await().atMost(Servers.PATIENCE).until(() -> data.get() > 0);
+                assertThat(settings).hasValue(0);
+
+                cluster.stop(cluster.leader(GROUP));
+                await().atMost(Servers.PATIENCE).until(() -> settings.get() > 0);
+                await().atMost(Servers.PATIENCE)
+                        .until(() -> changes.calm(Changes.Kind.SETTINGS).isPositive());
+            }
+        }
+    }
 
     @Test
     void aClusterGrowsFromOneToThreeToFiveAndShrinksAgain() throws Exception {

@@ -1,8 +1,10 @@
 package io.coffer.common.job;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.coffer.common.concurrent.Activity;
 import io.coffer.common.concurrent.Signal;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.Changes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +42,12 @@ public final class Job {
     IntSupplier restFactor = () -> 0;
     final List<Signal> wakers = new ArrayList<>();
     boolean interruptible = true;
+    Supplier<Dormancy.Cause> cause = Dormancy.NONE::cause;
+    Supplier<Duration> longestSleep = () -> Dormancy.LONGEST;
+
+    /** The activity in this process that the job watches. */
+    @Nullable
+    Activity activity;
 
     /** Null if closing waits as long as the step takes. */
     @Nullable
@@ -182,6 +190,43 @@ public final class Job {
     @CanIgnoreReturnValue
     public Job wokenBy(Signal signal) {
         wakers.add(signal);
+        return this;
+    }
+
+    /**
+     * Lets the job sleep while neither the settings nor this kind of metadata change. After a change it runs with its usual delays for some seconds.
+     * Then the delay between its passes doubles, up to a minute.
+     */
+    @CanIgnoreReturnValue
+    public Job watching(Changes.Kind kind) {
+        return watching(() -> kind);
+    }
+
+    /** The same with a kind that is chosen after each pass. */
+    @CanIgnoreReturnValue
+    public Job watching(Supplier<Changes.Kind> kind) {
+        cause = () -> Dormancy.Cause.of(kind.get());
+        return this;
+    }
+
+    /** The same for a job whose work comes from an activity in this process. */
+    @CanIgnoreReturnValue
+    public Job watching(Activity source) {
+        activity = source;
+        cause = () -> Dormancy.Cause.of(source);
+        return this;
+    }
+
+    /** A job that is {@linkplain #watching(Changes.Kind) watching} keeps its usual delays after a pass that leaves this true, for work that waits for a time. */
+    @CanIgnoreReturnValue
+    public Job awakeWhile(BooleanSupplier condition) {
+        return awakeWhile(condition, Duration.ZERO);
+    }
+
+    /** The same, but the delay may grow up to this limit. */
+    @CanIgnoreReturnValue
+    public Job awakeWhile(BooleanSupplier condition, Duration limit) {
+        longestSleep = () -> condition.getAsBoolean() ? limit : Dormancy.LONGEST;
         return this;
     }
 

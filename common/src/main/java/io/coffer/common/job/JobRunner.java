@@ -1,6 +1,7 @@
 package io.coffer.common.job;
 
 import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
@@ -19,7 +20,7 @@ final class JobRunner {
 
     static final Duration FIRST_RETRY = Duration.ofSeconds(1);
 
-    /** How soon a pause, its end and a new leadership with a cursor are noticed. */
+    /** How soon a pause, its end and a new leadership with a cursor are noticed, unless the settings are known to be unchanged. */
     static final Duration POLL = Duration.ofSeconds(1);
 
     /** A shorter pass counts as idle, so that routine checks do not change the stored report. */
@@ -35,10 +36,19 @@ final class JobRunner {
     private final Ticker ticker;
     private final WallClock clock;
     private final Supplier<@Nullable JobStore<?>> stores;
+    private final Supplier<Changes> changes;
     private final @Nullable Cursors cursors;
 
     private long dueNanos;
     private long pauseReadNanos;
+    private boolean hasReadPause;
+
+    /** The start of the last pass, and the end of the last turn. A dormancy is measured by the first, and begins at the second. */
+    private long lookedNanos;
+
+    private long turnedNanos;
+    private long calledNanos;
+    private Dormancy dormancy = Dormancy.NONE;
 
     /** Whether the step may hold state from a leadership. */
     private boolean engaged;
@@ -60,7 +70,12 @@ final class JobRunner {
 
     private record Sample(long nanos, long done) {}
 
-    JobRunner(Job job, Ticker ticker, WallClock clock, Supplier<@Nullable JobStore<?>> stores) {
+    JobRunner(
+            Job job,
+            Ticker ticker,
+            WallClock clock,
+            Supplier<@Nullable JobStore<?>> stores,
+            Supplier<Changes> changes) {
         if ((job.kind.ownership() == JobKind.Ownership.LEADER) != (job.ledGroups != null)
                 || (job.resumable != null && job.ledGroups == null)) {
             throw new IllegalArgumentException("the terms of job " + job.kind.label() + " contradict its ownership");
@@ -69,20 +84,24 @@ final class JobRunner {
         this.ticker = ticker;
         this.clock = clock;
         this.stores = stores;
+        this.changes = changes;
+        this.calledNanos = ticker.nanos();
         this.cursors = job.resumable == null ? null : new Cursors(job.kind, job.resumable);
         this.dueNanos = ticker.nanos() + job.firstDelay.toNanos();
-        this.pauseReadNanos = ticker.nanos() - POLL.toNanos();
     }
 
     /** Runs one step if it is due, and returns the time until the next call. */
     Duration runDue() {
+        calledNanos = ticker.nanos();
         try {
             JobStore<?> store = stores.get();
             boolean resumed = cursors != null && store != null && cursors.takeOver(store, ledGroups());
-            if (resumed || dueNanos - ticker.nanos() <= 0) {
+            if (resumed || nanosUntilTurn() <= 0) {
+                dormancy = Dormancy.NONE;
                 schedule(turn(store));
             }
         } catch (Exception e) {
+            dormancy = Dormancy.NONE;
             Duration retry = failed(e);
             schedule(retry);
             return retry;
@@ -90,20 +109,36 @@ final class JobRunner {
         return untilDue();
     }
 
+    /** The time until the next call of {@link #runDue}, which a change may have shortened. It must not be asked during such a call. */
     Duration untilDue() {
-        Duration left = Duration.ofNanos(Math.max(0, dueNanos - ticker.nanos()));
-        return cursors == null ? left : shorter(left, POLL);
+        long left = nanosUntilTurn();
+        if (cursors != null) {
+            left = Math.min(left, nanosUntilPoll(calledNanos));
+        }
+        return Duration.ofNanos(Math.max(0, left));
+    }
+
+    private long nanosUntilTurn() {
+        long now = ticker.nanos();
+        long asleep = dormancy.delayNanos(changes.get(), now - lookedNanos);
+        return asleep == 0 ? dueNanos - now : Math.max(dueNanos - now, turnedNanos + asleep - now);
+    }
+
+    /** The time until the pauses or leaderships that were read at this time may have changed. */
+    private long nanosUntilPoll(long readNanos) {
+        long age = ticker.nanos() - readNanos;
+        return Math.max(POLL.toNanos(), Dormancy.STANDBY.delayNanos(changes.get(), age)) - age;
     }
 
     private void schedule(Duration delay) {
-        dueNanos = ticker.nanos() + delay.toNanos();
+        turnedNanos = ticker.nanos();
+        dueNanos = turnedNanos + delay.toNanos();
     }
 
     private Duration turn(@Nullable JobStore<?> store) throws Exception {
         boolean owner = isOwner();
         if (!owner && !engaged) {
-            failuresInARow = 0;
-            return job.idleDelay.get();
+            return standBy(job.idleDelay.get());
         }
         // A former leader drops its state at once, even if it is paused or cut off from the system group.
         if (owner && store != null && isPaused(store)) {
@@ -112,8 +147,7 @@ final class JobRunner {
             if (cursors != null) {
                 cursors.afterStep(store, ledGroups(), true, ticker.nanos());
             }
-            failuresInARow = 0;
-            return POLL;
+            return standBy(POLL);
         }
         engaged = true;
         long began = ticker.nanos();
@@ -127,6 +161,9 @@ final class JobRunner {
         if (!job.staysFailing.getAsBoolean()) {
             failuresInARow = 0;
         }
+        if (done) {
+            dormancy = owner ? new Dormancy(job.cause.get(), job.longestSleep.get()) : Dormancy.STANDBY;
+        }
         Duration forRate = Duration.ofSeconds(job.units.getAsLong() - unitsBefore)
                 .dividedBy(job.unitsPerSecond)
                 .minusNanos(took);
@@ -134,11 +171,19 @@ final class JobRunner {
         return longer((done ? job.idleDelay : job.busyDelay).get(), longer(forRate, rest));
     }
 
+    private Duration standBy(Duration delay) {
+        failuresInARow = 0;
+        lookedNanos = calledNanos;
+        dormancy = Dormancy.STANDBY;
+        return delay;
+    }
+
     private Step.Progress step(long nowNanos) throws Exception {
         Pass current = pass;
         if (current == null) {
             current = new Pass(nowNanos, null, Job.Amount.UNKNOWN, 0);
             pass = current;
+            lookedNanos = calledNanos;
             if (cursors != null) {
                 cursors.passBegins(nowNanos);
             }
@@ -170,9 +215,11 @@ final class JobRunner {
 
     /** A failed read fails the turn, so a job never runs without knowing whether it is paused. */
     private boolean isPaused(JobStore<?> store) throws Exception {
-        if (job.kind.isPausable() && ticker.nanos() - pauseReadNanos >= POLL.toNanos()) {
+        if (job.kind.isPausable() && (!hasReadPause || nanosUntilPoll(pauseReadNanos) <= 0)) {
+            long asked = ticker.nanos();
             paused = store.paused().contains(job.kind.label());
-            pauseReadNanos = ticker.nanos();
+            pauseReadNanos = asked;
+            hasReadPause = true;
         }
         return paused;
     }
@@ -235,6 +282,7 @@ final class JobRunner {
     }
 
     void wake() {
+        dormancy = Dormancy.NONE;
         dueNanos = ticker.nanos();
     }
 

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
 final class ScheduledJob {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledJob.class);
 
+    /** The timer is not set again for less. */
+    private static final Duration PRECISION = Duration.ofMillis(5);
+
     private static final ScheduledThreadPoolExecutor TIMER =
             new ScheduledThreadPoolExecutor(1, new NamedThreads("job-timer"));
     private static final Executor THREADS = new ThreadPoolExecutor(
@@ -35,7 +38,7 @@ final class ScheduledJob {
 
     // Guarded by this.
     private final List<Signal.Listening> listening = new ArrayList<>();
-    private @Nullable Future<?> alarm;
+    private @Nullable ScheduledFuture<?> alarm;
     private @Nullable Thread thread;
 
     /** From the request for a thread until its return. */
@@ -44,13 +47,30 @@ final class ScheduledJob {
     /** Whether a signal was raised since the current step began. */
     private boolean woken;
 
+    /** Whether something has changed since the current step began, so that the delay which it returns may be too long. */
+    private boolean changed;
+
     ScheduledJob(JobRunner runner) {
         this.runner = runner;
     }
 
     synchronized void start() {
         runner.job.wakers.forEach(signal -> listening.add(signal.listen(this::wake)));
+        if (runner.job.activity != null) {
+            listening.add(runner.job.activity.listen(this::endDormancy));
+        }
         sleep(runner.untilDue());
+    }
+
+    /** Brings the next call forward if a change has ended the job's dormancy. */
+    synchronized void endDormancy() {
+        changed = true;
+        if (!awake && alarm != null) {
+            Duration left = runner.untilDue();
+            if (left.toNanos() < alarm.getDelay(TimeUnit.NANOSECONDS) - PRECISION.toNanos()) {
+                sleep(left);
+            }
+        }
     }
 
     private synchronized void wake() {
@@ -100,6 +120,7 @@ final class ScheduledJob {
     /** Returns whether the job continues. */
     private synchronized boolean begin(Thread self) {
         thread = self;
+        changed = false;
         Thread.interrupted(); // An interrupt that the last step has left behind must not fail this one.
         if (woken && runner.isBetweenPasses()) {
             woken = false;
@@ -112,6 +133,9 @@ final class ScheduledJob {
         thread = null;
         awake = false;
         sleep(woken && runner.isBetweenPasses() ? Duration.ZERO : delay);
+        if (changed) {
+            endDormancy();
+        }
         notifyAll();
     }
 

@@ -1,6 +1,8 @@
 package io.coffer.common.job;
 
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.value.TimedCalls;
 import io.coffer.common.metric.Measured;
@@ -12,6 +14,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +27,10 @@ public final class Scheduler implements Measured {
 
     private final Ticker ticker;
     private final WallClock clock;
-    private final List<JobRunner> runners = new CopyOnWriteArrayList<>();
+    private final List<ScheduledJob> all = new CopyOnWriteArrayList<>();
     private final MetricSet metrics = new MetricSet();
     private volatile @Nullable JobStore<?> store;
+    private volatile Changes changes = Changes.UNKNOWN;
 
     /** Jobs that were started together. */
     public interface Running extends Closeable {
@@ -38,12 +42,12 @@ public final class Scheduler implements Measured {
     public Scheduler(Ticker ticker, WallClock clock) {
         this.ticker = ticker;
         this.clock = clock;
-        metrics.onScrape(now -> runners.forEach(runner -> measure(runner, now)));
+        metrics.onScrape(now -> all.forEach(job -> measure(job.runner, now)));
     }
 
     /** The label is not called {@code job}, because Prometheus gives that one to every series. */
-    private static void measure(JobRunner runner, MetricSet all) {
-        MetricSet job = all.labelled("name", runner.job.kind.label());
+    private static void measure(JobRunner runner, MetricSet into) {
+        MetricSet job = into.labelled("name", runner.job.kind.label());
         job.counter("coffer.job.runs", "Steps of a background job that have run", runner.runs::sum);
         job.counter("coffer.job.failures", "Steps of a background job that have failed", runner.failures::sum);
         job.gauge(
@@ -52,20 +56,29 @@ public final class Scheduler implements Measured {
                 runner::lateSeconds);
     }
 
-    /** From now on, jobs obey pauses, store their cursors and are reported. Call it before a pausable job is started. */
+    /** From now on, jobs obey pauses, store their cursors, are reported, and sleep while the metadata do not change. Call it before a pausable job is started. */
     public Running connect(MetadataClient metadata, NodeId self) {
         JobStore<?> connected = new JobStore<>(TimedCalls.of(metadata, clock, new SecureRandom(), CALL_TIMEOUT));
         store = connected;
         Reporter reporter = new Reporter(connected, self, this::statuses, ticker, clock);
-        return start(
+        Changes announced = metadata.changes();
+        List<Signal.Listening> listening = Stream.of(Changes.Kind.values())
+                .map(kind -> announced.of(kind).listen(() -> all.forEach(ScheduledJob::endDormancy)))
+                .toList();
+        changes = announced;
+        Running reports = start(
                 Job.every(JobKind.JOB_REPORTS, Reporter.CHECK_EVERY, reporter),
                 Job.every(JobKind.JOB_LATENESS, LATENESS_EVERY, this::measureLateness)
                         .firstAfter(Reporter.CHECK_EVERY));
+        return () -> {
+            reports.close();
+            listening.forEach(Signal.Listening::close);
+        };
     }
 
     void measureLateness() throws InterruptedException {
-        for (JobRunner runner : runners) {
-            runner.measureLateness();
+        for (ScheduledJob job : all) {
+            job.runner.measureLateness();
         }
     }
 
@@ -75,23 +88,23 @@ public final class Scheduler implements Measured {
 
     public Running start(List<Job> jobs) {
         List<ScheduledJob> started = jobs.stream()
-                .map(job -> new ScheduledJob(new JobRunner(job, ticker, clock, () -> store)))
+                .map(job -> new ScheduledJob(new JobRunner(job, ticker, clock, () -> store, () -> changes)))
                 .toList();
         for (ScheduledJob job : started) {
-            runners.add(job.runner);
+            all.add(job);
             job.start();
         }
         return () -> {
             started.forEach(ScheduledJob::stop);
             for (ScheduledJob job : started) {
                 job.awaitEnd();
-                runners.remove(job.runner);
+                all.remove(job);
             }
         };
     }
 
     public List<JobStatus> statuses() {
-        return runners.stream().map(JobRunner::status).toList();
+        return all.stream().map(job -> job.runner.status()).toList();
     }
 
     @Override

@@ -36,6 +36,11 @@ public interface MetadataClient {
         return Optional.empty();
     }
 
+    /** Tells when the groups have last changed. */
+    default Changes changes() {
+        return Changes.UNKNOWN;
+    }
+
     /** Whether one process holds all metadata, so that no other can take over when it runs out of space. */
     default boolean isSingleNode() {
         return false;

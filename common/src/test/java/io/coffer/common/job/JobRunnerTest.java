@@ -7,6 +7,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.job.JobStatus.State;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -29,6 +30,7 @@ final class JobRunnerTest {
     private final ManualTime time = new ManualTime(1_000_000);
     private final StoredValues values = new StoredValues();
     private final JobStore<MetadataUnavailableException> store = new JobStore<>(values);
+    private final Changes changes = new Changes(time);
 
     /** Visits 100 items, one in each step. */
     private final class Scan implements Step, Resumable {
@@ -68,7 +70,7 @@ final class JobRunnerTest {
     }
 
     private JobRunner runner(Job job) {
-        return new JobRunner(job, time, time, () -> store);
+        return new JobRunner(job, time, time, () -> store, () -> changes);
     }
 
     private void run(int seconds, Scan... scans) {
@@ -97,6 +99,63 @@ final class JobRunnerTest {
         JobRunner runner = runner(Job.of(JobKind.BACKUP, step, SECOND, Duration.ofSeconds(9)));
         assertThat(delays(runner, 5)).containsExactly(1000L, 1000L, 1000L, 9000L, 1000L);
         assertThat(steps).hasValue(4);
+    }
+
+    private JobRunner watching(JobKind kind, Changes.Kind watched, Job.Pass pass) {
+        changes.setComplete(true);
+        return runner(Job.every(kind, SECOND, pass).watching(watched));
+    }
+
+    @Test
+    void aWatchingJobSleepsEverLongerUntilTheNextChange() {
+        JobRunner runner = watching(JobKind.BACKUP, Changes.Kind.SETTINGS, () -> {});
+        assertThat(delays(runner, 15).stream().map(millis -> millis / 1000))
+                .containsExactly(1L, 1L, 1L, 1L, 1L, 1L, 1L, 2L, 4L, 8L, 16L, 32L, 60L, 60L, 60L);
+        runner.runDue();
+        changes.of(Changes.Kind.DATA).note();
+        assertThat(runner.untilDue()).isEqualTo(Dormancy.LONGEST);
+        changes.of(Changes.Kind.SETTINGS).note();
+        assertThat(runner.untilDue()).as("never sooner than its usual delay").isEqualTo(SECOND);
+        assertThat(delays(runner, 7)).containsOnly(1000L);
+    }
+
+    @Test
+    void aChangeDuringALongPassIsFollowedByAnotherPass() {
+        JobRunner runner = watching(JobKind.BACKUP, Changes.Kind.DATA, () -> {
+            time.advance(HOUR);
+            changes.of(Changes.Kind.DATA).note();
+            time.advance(HOUR);
+        });
+        assertThat(delays(runner, 3)).containsOnly(1000L);
+    }
+
+    @Test
+    void aJobKeepsItsPaceWhileChangesMayBeMissedOrItsWorkWaits() {
+        boolean[] waits = {false};
+        JobRunner runner = runner(Job.every(JobKind.BACKUP, SECOND, () -> {})
+                .watching(Changes.Kind.DATA)
+                .awakeWhile(() -> waits[0]));
+        assertThat(delays(runner, 20)).containsOnly(1000L);
+        changes.setComplete(true);
+        assertThat(delays(runner, 20).getLast()).isEqualTo(60_000);
+        waits[0] = true;
+        assertThat(delays(runner, 20)).containsOnly(1000L);
+    }
+
+    @Test
+    void aCalmJobNoticesAPauseAndItsEndByTheirAnnouncements() throws Exception {
+        changes.setComplete(true);
+        JobRunner runner = runner(Job.every(JobKind.PACKING, SECOND, () -> {}));
+        delays(runner, 100);
+        store.setPaused(JobKind.PACKING, true);
+        changes.of(Changes.Kind.SETTINGS).note();
+        assertThat(delays(runner, 20).getLast()).isEqualTo(60_000);
+        runner.runDue();
+        assertThat(runner.runs.sum()).isEqualTo(99);
+        store.setPaused(JobKind.PACKING, false);
+        changes.of(Changes.Kind.SETTINGS).note();
+        delays(runner, 2);
+        assertThat(runner.runs.sum()).isEqualTo(100);
     }
 
     @Test

@@ -3,7 +3,9 @@ package io.coffer.common.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.concurrent.Activity;
 import io.coffer.common.concurrent.Signal;
+import io.coffer.common.time.ManualTime;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import java.time.Duration;
@@ -76,6 +78,24 @@ final class SchedulerTest {
                     .isEqualTo(70);
         }
         assertThat(reported).containsExactly(0L, 70L, 70L);
+    }
+
+    @Test
+    void aDormantJobHasNoThreadAndIsWokenByItsActivity() {
+        ManualTime time = new ManualTime(1);
+        Activity requests = new Activity(time);
+        time.advance(NEVER);
+        AtomicInteger passes = new AtomicInteger();
+        try (Scheduler.Running _ =
+                scheduler.start(Job.every(JobKind.BUCKET_WATCH, Duration.ofMillis(1), passes::incrementAndGet)
+                        .watching(requests))) {
+            await().until(() -> passes.get() > 0
+                    && Thread.getAllStackTraces().keySet().stream()
+                            .noneMatch(thread -> thread.getName().equals("bucket-watch")));
+            assertThat(passes).hasValue(1);
+            requests.note();
+            await().atMost(Dormancy.LONGEST.dividedBy(2)).until(() -> passes.get() > 10);
+        }
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.coffer.common.job.JobException;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.job.Step;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.WallClock;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BackupWorker implements AutoCloseable, Measured {
     private static final Duration LOOKS = Duration.ofSeconds(1);
+    private static final Duration LONGEST_SLEEP = Duration.ofSeconds(5);
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
 
     private final MetricSet metrics = new MetricSet();
@@ -45,6 +47,9 @@ public final class BackupWorker implements AutoCloseable, Measured {
 
     private volatile BackupHealth health = BackupHealth.NONE;
 
+    /** Whether a backup is running or scheduled. Used by the job's thread. */
+    private boolean hasAgenda;
+
     private BackupWorker(
             Scheduler scheduler, BackupSource source, BackupJobs jobs, Supplier<ClusterMap> map, WallClock clock) {
         this.source = source;
@@ -60,6 +65,8 @@ public final class BackupWorker implements AutoCloseable, Measured {
                 "1 if the newest backup of the metadata is too old",
                 () -> health.overdue() ? 1 : 0);
         this.looks = scheduler.start(Job.of(JobKind.BACKUP, this::step, Duration.ZERO, LOOKS)
+                .watching(Changes.Kind.SETTINGS)
+                .awakeWhile(() -> hasAgenda, LONGEST_SLEEP)
                 .reporting(() -> written)
                 .late(this::lateness)
                 .abandonedAfter(CLOSE_PATIENCE));
@@ -113,6 +120,7 @@ public final class BackupWorker implements AutoCloseable, Measured {
     private void findWork() throws BackupException {
         NodeId self = source.identity().node();
         BackupAgenda agenda = jobs.agenda();
+        hasAgenda = agenda.active().isPresent() || agenda.schedule().isPresent();
         Optional<BackupJob> own = agenda.active().filter(job -> job.node().equals(self));
         if (own.isPresent()) {
             take(own.get(), agenda);

@@ -100,12 +100,18 @@ public final class DataserverProcess implements RoleProcess {
             resources.add(() -> server.drain(DRAIN_TIMEOUT));
             resources.add(environment.local().offer(node, data.chunks()));
             resources
-                    .add(HeartbeatSender.start(
-                            metadata,
-                            millis -> new Heartbeat(
-                                    self.id(), data.registeredDisks(), millis, KnownVersions.OWN, Optional.of(self)),
-                            clock,
-                            environment.removal()::tell))
+                    .add(environment
+                            .local()
+                            .share(HeartbeatSender.start(
+                                    metadata,
+                                    millis -> new Heartbeat(
+                                            self.id(),
+                                            data.registeredDisks(),
+                                            millis,
+                                            KnownVersions.OWN,
+                                            Optional.of(self)),
+                                    clock,
+                                    environment.removal()::tell)))
                     .awaitAnswer();
             resources.add(Presence.register(
                     context.scheduler(), self, map, node.mapChanged(), () -> register(registration, self)));

@@ -79,10 +79,11 @@ public final class GatewayProcess implements RoleProcess {
                 metadata.dismiss(why);
                 environment.removal().tell(why);
             };
-            resources
-                    .add(HeartbeatSender.start(metadata, node.identity().node(), List::of, clock, end))
-                    .awaitAnswer();
             LocalRoles local = environment.local();
+            resources
+                    .add(local.share(
+                            HeartbeatSender.start(metadata, node.identity().node(), List::of, clock, end)))
+                    .awaitAnswer();
             local.joined(node, metadata);
             Supplier<ClusterMap> map = metadata.watch()::current;
             RemoteChunkStores stores = resources.add(node.chunkStores(

@@ -11,6 +11,7 @@ import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.remote.HeartbeatSender;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.rpc.PeerIdentity;
@@ -126,6 +127,12 @@ public final class LocalRoles {
     AutoCloseable offer(JoinedNode node, ChunkStore chunks) {
         dataserver = new Dataserver(node, node.identity().node(), chunks);
         return () -> dataserver = null;
+    }
+
+    /** Has the metaserver of this process, if there is one, send these heartbeats with its own. */
+    HeartbeatSender share(HeartbeatSender heartbeats) {
+        var _ = metaserver.thenAccept(meta -> meta.carry(heartbeats));
+        return heartbeats;
     }
 
     /** All chunk stores. A removed caller is left to the network, which refuses it. */

@@ -10,6 +10,7 @@ import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.job.Step;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
@@ -74,6 +75,9 @@ public final class Background implements Closeable, Measured {
         /** Between two steps of a purge: what bounds its share of the groups. */
         private static final Duration PURGE_PAUSE = Duration.ofMillis(20);
 
+        /** The reports in heartbeats change without a command, so the jobs that read them sleep no longer. */
+        private static final Duration LONGEST_WITHOUT_REPORTS = Duration.ofSeconds(10);
+
         public static final Pace DEFAULT = new Pace(
                 Duration.ofSeconds(5),
                 Duration.ofMinutes(1),
@@ -124,9 +128,12 @@ public final class Background implements Closeable, Measured {
         OrphanCollector allowed = OrphanCollector.ofAllowed(calls, scanned, groups, clock, age, notes);
         BucketPurger purger = new BucketPurger(calls, groups, clock);
         VolumeKeeper keeper = new VolumeKeeper(calls, groups, disks, ticker, policies, heartbeats.isEmpty());
+        MemberReplacer replacer = new MemberReplacer(calls, groups, disks, ticker);
         Rebalancer rebalancer = new Rebalancer(calls, groups, disks, ticker, policies);
         List<Job> ofSystemGroup = List.of(
-                Job.of(JobKind.REPAIR_WATCH, repair, busy, pace.disks()),
+                Job.of(JobKind.REPAIR_WATCH, repair, busy, pace.disks())
+                        .watching(Changes.Kind.DATA)
+                        .awakeWhile(() -> true, Pace.LONGEST_WITHOUT_REPORTS),
                 Job.of(
                                 JobKind.ORPHAN_SCAN,
                                 holding(orphans, all),
@@ -136,27 +143,35 @@ public final class Background implements Closeable, Measured {
                         .reporting(all::progress)
                         .resuming(all),
                 Job.of(JobKind.RETURNED_DISK_SCAN, holding(orphans, returned), pace.orphanPage(), pace.reclaim())
+                        .watching(Changes.Kind.DATA)
+                        .awakeWhile(returned::isStalled)
                         .reporting(returned::progress),
                 Job.of(JobKind.ORPHAN_DELETION, holding(orphans, allowed), busy, Limits.ALLOWED_ORPHANS_EVERY)
+                        .watching(Changes.Kind.SETTINGS)
+                        .awakeWhile(allowed::isStalled)
                         .reporting(allowed::progress),
                 Job.of(JobKind.BUCKET_RECOVERY, new BucketFinisher(calls, groups, clock), busy, pace.buckets()),
                 Job.of(JobKind.BUCKET_PURGE, purger, Pace.PURGE_PAUSE, pace.volumes())
+                        .watching(Changes.Kind.SETTINGS)
                         .reporting(purger::progress),
-                Job.of(JobKind.VOLUME_CREATION, keeper, () -> busy, () -> keeper.isAwaited() ? busy : pace.volumes()),
+                Job.of(JobKind.VOLUME_CREATION, keeper, () -> busy, () -> keeper.isAwaited() ? busy : pace.volumes())
+                        .watching(Changes.Kind.DATA)
+                        .awakeWhile(keeper::isAwaited),
                 Job.of(
-                        JobKind.VOLUME_DELETION,
-                        new UnusedVolumes(calls, groups, policies, ticker),
-                        busy,
-                        pace.volumes()),
-                Job.of(
-                        JobKind.MEMBER_REPLACEMENT,
-                        new MemberReplacer(calls, groups, disks, ticker),
-                        busy,
-                        pace.volumes()),
+                                JobKind.VOLUME_DELETION,
+                                new UnusedVolumes(calls, groups, policies, ticker),
+                                busy,
+                                pace.volumes())
+                        .watching(Changes.Kind.DATA),
+                Job.of(JobKind.MEMBER_REPLACEMENT, replacer, busy, pace.volumes())
+                        .watching(Changes.Kind.DATA)
+                        .awakeWhile(replacer::isWaiting),
                 Job.of(JobKind.REBALANCE, rebalancer, pace.volumes().dividedBy(2), pace.volumes())
+                        .watching(Changes.Kind.DATA)
                         .resting(Limits.REBALANCE_REST)
                         .reporting(rebalancer::progress),
-                Job.of(JobKind.DISK_REMOVAL, new ReplacedDisks(calls, groups), busy, pace.volumes()),
+                Job.of(JobKind.DISK_REMOVAL, new ReplacedDisks(calls, groups), busy, pace.volumes())
+                        .watching(Changes.Kind.DATA),
                 Job.of(
                         JobKind.DISK_REPORTS,
                         new DiskReporter(calls, disks, groups, notes, ticker),
@@ -170,7 +185,8 @@ public final class Background implements Closeable, Measured {
         List<Job> ofBucketGroups = List.of(
                 Job.of(JobKind.RECLAIM, reclaimer, busy, pace.reclaim()).late(reclaimer::lateness),
                 Job.of(JobKind.PART_RELEASE, releaser, busy, pace.release()).late(releaser::lateness),
-                Job.of(JobKind.GROUP_VERSIONS, new GroupVersions(calls, groups), busy, pace.volumes()),
+                Job.of(JobKind.GROUP_VERSIONS, new GroupVersions(calls, groups), busy, pace.volumes())
+                        .watching(Changes.Kind.SETTINGS),
                 Job.of(JobKind.LIFECYCLE, lifecycle, lifecycle::pause, lifecyclePace::look)
                         .firstAfter(busy)
                         .resting(lifecycle::restFactor)

@@ -3,6 +3,7 @@ package io.coffer.metaserver.background;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Scheduler;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
@@ -81,7 +82,9 @@ public final class ClusterBackground implements Closeable, Measured {
         SplitCounts counts = new SplitCounts();
         GroupSplitter splitter = new GroupSplitter(
                 new GroupSplit.Parts(calls, here, hosts, movers, ticker, settings.splits(), counts), groups);
-        Job splits = Job.of(JobKind.GROUP_SPLITS, splitter, Settings.SPLIT_PAUSE, Settings.BETWEEN_SPLIT_CHECKS);
+        Job splits = Job.of(JobKind.GROUP_SPLITS, splitter, Settings.SPLIT_PAUSE, Settings.BETWEEN_SPLIT_CHECKS)
+                .watching(Changes.Kind.DATA)
+                .awakeWhile(() -> !splitter.rests());
         return new ClusterBackground(
                 scheduler.start(liveness.forLeaderOf(groups::ledSystemGroup)),
                 scheduler.start(List.of(

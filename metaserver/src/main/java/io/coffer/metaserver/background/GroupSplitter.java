@@ -40,6 +40,11 @@ final class GroupSplitter implements Step {
         this.steps = new ExecutorCompletionService<>(parts.threads());
     }
 
+    /** Whether no group has anything to do until it changes. */
+    boolean rests() {
+        return splits.entrySet().stream().allMatch(split -> split.getValue().rests(groups.applied(split.getKey())));
+    }
+
     @Override
     public Progress run() throws MetadataUnavailableException, RefusedException, InterruptedException {
         List<GroupId> led = groups.ledBucketGroups();

@@ -24,6 +24,7 @@ final class MemberReplacer implements Step {
     private final Groups groups;
     private final DiskReporter.Statuses statuses;
     private final StalledMembers stalled;
+    private boolean waiting;
     private final Sightings<DiskId> draining;
 
     MemberReplacer(Calls calls, Groups groups, DiskReporter.Statuses statuses, Ticker ticker) {
@@ -32,6 +33,11 @@ final class MemberReplacer implements Step {
         this.draining = Sightings.ofDrainingDisks(ticker);
         this.calls = calls;
         this.groups = groups;
+    }
+
+    /** Whether the last pass has seen members that may have to move once some time has passed. */
+    boolean isWaiting() {
+        return waiting;
     }
 
     @Override
@@ -58,6 +64,7 @@ final class MemberReplacer implements Step {
                 }
             }
         }
+        waiting = !plan.moves().isEmpty() || !map.volumesBehind().isEmpty();
         return due.isEmpty() ? Progress.DONE : Progress.MORE;
     }
 

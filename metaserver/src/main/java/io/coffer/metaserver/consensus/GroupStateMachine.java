@@ -447,10 +447,7 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
         }
     }
 
-    /**
-     * Makes a copy of the state in a new directory, with at least the entries applied so far. The copy belongs to the
-     * caller, and is not a checkpoint of the group.
-     */
+    /** Copies the state into a new directory, with at least the entries applied so far. The copy is the caller's, and no checkpoint of the group. */
     void copyState(String newDirectory) throws IOException {
         checkpointing.lock();
         try {
@@ -556,6 +553,7 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
     @Override
     public void notifyLeaderReady() {
         ready.complete(null);
+        Optional.ofNullable(state).ifPresent(ReplicatedState::leadershipGained);
     }
 
     /** Completes when the group first has a leader that can answer; fails if the group stops before. */

@@ -34,6 +34,9 @@ public interface ReplicatedState extends Closeable {
     /** Counts a batch that {@link #apply} threw at as applied, and changes nothing else. */
     void skip(LogPosition at) throws IOException;
 
+    /** This member leads the group now, and has applied all that was committed. It must return at once. */
+    default void leadershipGained() {}
+
     /** The version of the cluster that it has reached. */
     int version();
 

@@ -17,6 +17,7 @@ import io.coffer.proto.rpc.MetadataMessages.Call;
 import io.coffer.proto.rpc.MetadataMessages.Calls;
 import io.coffer.proto.rpc.MetadataMessages.HeartbeatRequest;
 import io.coffer.proto.rpc.MetadataMessages.PingRequest;
+import io.coffer.proto.rpc.MetadataMessages.WatchChangesRequest;
 import io.coffer.proto.rpc.MetadataMessages.WatchMapRequest;
 import io.coffer.proto.rpc.RelayGrpc;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
@@ -174,8 +175,11 @@ public final class CallerRights implements ServerInterceptor {
     private static boolean mayAsk(PeerIdentity caller, Object message) {
         return switch (message) {
             case Calls calls -> calls.getCallsList().stream().allMatch(call -> mayCall(caller, call));
-            case HeartbeatRequest heartbeat -> is(caller, heartbeat.getNode());
+            case HeartbeatRequest heartbeat ->
+                is(caller, heartbeat.getNode())
+                        && (heartbeat.getCarriedCount() == 0 || caller.role() == Node.Role.METASERVER);
             case WatchMapRequest _, PingRequest _ -> true;
+            case WatchChangesRequest _ -> caller.role() != Node.Role.DATASERVER;
             default -> caller.role() == Node.Role.METASERVER;
         };
     }

@@ -93,6 +93,16 @@ public final class MapFeed implements MapListener, Closeable {
         }
     }
 
+    /** The revision of the map that was applied here. */
+    public long revision() {
+        lock.lock();
+        try {
+            return head;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** The next step after a revision; waits if there is no newer one yet. */
     Next after(long revision, Duration atMost) throws InterruptedException {
         long left = atMost.toNanos();

@@ -22,23 +22,27 @@ import io.coffer.proto.rpc.MetadataGrpc;
 import io.coffer.proto.rpc.MetadataMessages.Answer;
 import io.coffer.proto.rpc.MetadataMessages.Answers;
 import io.coffer.proto.rpc.MetadataMessages.Calls;
+import io.coffer.proto.rpc.MetadataMessages.Changed;
 import io.coffer.proto.rpc.MetadataMessages.HeartbeatRequest;
 import io.coffer.proto.rpc.MetadataMessages.MapUpdate;
 import io.coffer.proto.rpc.MetadataMessages.PingReply;
 import io.coffer.proto.rpc.MetadataMessages.PingRequest;
 import io.coffer.proto.rpc.MetadataMessages.QueryRequest;
 import io.coffer.proto.rpc.MetadataMessages.SubmitRequest;
+import io.coffer.proto.rpc.MetadataMessages.WatchChangesRequest;
 import io.coffer.proto.rpc.MetadataMessages.WatchMapRequest;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.Closeable;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -48,8 +52,9 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
     private final Function<GroupId, Optional<ConsensusGroup>> groups;
     private final Executor queries;
     private final MapFeed feed;
+    private final ChangeFeed changes;
     private final Supplier<ClusterMap> pushed;
-    private final Function<Heartbeat, CompletableFuture<TimeReply>> heartbeats;
+    private final BiFunction<Heartbeat, List<Heartbeat>, CompletableFuture<TimeReply>> heartbeats;
     private final MetadataCalls calls = new MetadataCalls();
     private final Set<ExchangeSession> sessions = ConcurrentHashMap.newKeySet();
     private final AtomicInteger watches = new AtomicInteger();
@@ -59,7 +64,7 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
      * @param local the client for the groups of this process
      * @param queries runs the queries that read a disk
      * @param pushed the map that this process follows as a client
-     * @param heartbeats answers heartbeats while this process leads the system group
+     * @param heartbeats answers a heartbeat, with those that it carries, while this process leads the system group
      */
     public MetadataRpc(
             MetadataClient local,
@@ -67,11 +72,12 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
             Executor queries,
             MapFeed feed,
             Supplier<ClusterMap> pushed,
-            Function<Heartbeat, CompletableFuture<TimeReply>> heartbeats) {
+            BiFunction<Heartbeat, List<Heartbeat>, CompletableFuture<TimeReply>> heartbeats) {
         this.local = local;
         this.groups = groups;
         this.queries = queries;
         this.feed = feed;
+        this.changes = new ChangeFeed(local.changes());
         this.pushed = pushed;
         this.heartbeats = heartbeats;
     }
@@ -151,7 +157,9 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
 
     private CompletableFuture<? extends Reply> heard(HeartbeatRequest message) {
         Heartbeat heartbeat = RpcCodec.decode(message);
-        return whereLed(GroupId.SYSTEM, () -> heartbeats.apply(heartbeat));
+        List<Heartbeat> carried =
+                message.getCarriedList().stream().map(RpcCodec::decode).toList();
+        return whereLed(GroupId.SYSTEM, () -> heartbeats.apply(heartbeat, carried));
     }
 
     private CompletableFuture<? extends Reply> whereLed(
@@ -184,7 +192,7 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
                 () -> groups.apply(GroupId.SYSTEM),
                 queries,
                 (ServerCallStreamObserver<MapUpdate>) out,
-                message.getRevision());
+                message);
         Thread.ofVirtual().name("map-watch").start(() -> {
             try {
                 session.run();
@@ -192,6 +200,11 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
                 watches.decrementAndGet();
             }
         });
+    }
+
+    @Override
+    public void watchChanges(WatchChangesRequest message, StreamObserver<Changed> out) {
+        changes.add((ServerCallStreamObserver<Changed>) out);
     }
 
     @Override
@@ -204,6 +217,7 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
     @Override
     public void close() {
         closed = true;
+        changes.close();
         sessions.forEach(ExchangeSession::close);
     }
 }

@@ -31,6 +31,9 @@ final class RpcLimits {
     /** How often a watcher hears that nothing has changed. */
     static final Duration STILL_THERE = Duration.ofSeconds(1);
 
+    /** The same for a watcher that checks its map by its heartbeats. */
+    static final Duration STILL_THERE_IF_CHECKED = Duration.ofSeconds(20);
+
     /** A watcher that takes nothing for this long is dropped. */
     static final Duration WATCHER_PATIENCE = Duration.ofSeconds(30);
 

@@ -8,8 +8,10 @@ import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.wire.MapUpdates;
 import io.coffer.metaserver.consensus.ConsensusGroup;
 import io.coffer.proto.rpc.MetadataMessages.MapUpdate;
+import io.coffer.proto.rpc.MetadataMessages.WatchMapRequest;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,25 +34,24 @@ final class WatchSession implements Runnable {
     private final ServerCallStreamObserver<MapUpdate> out;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition moved = lock.newCondition();
+    private final Duration keepAlive;
     private long sent;
 
-    /**
-     * @param queries runs what reads a disk
-     * @param revision that the other side has
-     */
+    /** @param queries runs what reads a disk */
     WatchSession(
             MapFeed feed,
             Supplier<ClusterMap> pushed,
             Supplier<Optional<ConsensusGroup>> systemGroup,
             Executor queries,
             ServerCallStreamObserver<MapUpdate> out,
-            long revision) {
+            WatchMapRequest request) {
         this.feed = feed;
         this.pushed = pushed;
         this.systemGroup = systemGroup;
         this.queries = queries;
         this.out = out;
-        this.sent = revision;
+        this.sent = request.getRevision();
+        this.keepAlive = request.getChecked() ? RpcLimits.STILL_THERE_IF_CHECKED : RpcLimits.STILL_THERE;
         out.setOnReadyHandler(this::wake);
         out.setOnCancelHandler(this::wake);
     }
@@ -85,7 +86,7 @@ final class WatchSession implements Runnable {
             if (group.isEmpty()) {
                 return refer();
             }
-            MapFeed.Next next = feed.after(sent, RpcLimits.STILL_THERE);
+            MapFeed.Next next = feed.after(sent, keepAlive);
             if (next instanceof MapFeed.Next.End) {
                 return true;
             }

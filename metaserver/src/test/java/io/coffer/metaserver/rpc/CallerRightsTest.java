@@ -311,6 +311,16 @@ final class CallerRightsTest {
     }
 
     @Test
+    void onlyAMetaserverCarriesTheHeartbeatsOfOthers() {
+        assertThat(allowed(role -> metadata(role)
+                        .heartbeat(HeartbeatRequest.newBuilder()
+                                .setNode(IdCodec.encode(self(role).value()))
+                                .addCarried(HeartbeatRequest.newBuilder().setNode(IdCodec.encode(OTHER.value())))
+                                .build())))
+                .isEqualTo(METASERVER);
+    }
+
+    @Test
     void dataserversSpeakAboutThemselvesAndReadTheMap() {
         assertThat(tell(role -> new NodeCommand.RegisterDisk(disk(self(role)), 1)))
                 .isEqualTo(ALL);

@@ -2,5 +2,11 @@ package io.coffer.common.metadata.cluster;
 
 import io.coffer.common.metadata.Reply;
 
-/** To a heartbeat: what the time of day is for the cluster. */
-public record TimeReply(long clusterMillis) implements Reply {}
+/**
+ * The answer to a heartbeat.
+ *
+ * @param clusterMillis the cluster's time of day
+ * @param mapRevision the revision of the leader's cluster map; 0 from an older release
+ * @param carried whether all heartbeats that came with this one were accepted too
+ */
+public record TimeReply(long clusterMillis, long mapRevision, boolean carried) implements Reply {}

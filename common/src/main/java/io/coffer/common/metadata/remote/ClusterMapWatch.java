@@ -25,12 +25,19 @@ public final class ClusterMapWatch implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMapWatch.class);
     private static final Duration CLOSE_WAIT = Duration.ofSeconds(1);
 
+    /** The revision of a heartbeat that failed, or that an older release has answered. */
+    static final long UNCHECKED = 0;
+
     private final Endpoints endpoints;
     private final List<Consumer<ClusterMap>> listeners = new CopyOnWriteArrayList<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Thread thread = Thread.ofVirtual().name("cluster-map-watch").unstarted(this::run);
     private volatile ClusterMap map = ClusterMap.EMPTY;
+
+    // Guarded by the lock.
+    private @Nullable MapStream followed;
+    private long leadersRevision = UNCHECKED;
 
     // The thread's.
     private int turn;
@@ -69,6 +76,34 @@ public final class ClusterMapWatch implements Closeable {
         listeners.add(listener);
     }
 
+    /**
+     * Takes the leader's revision from the answer to a heartbeat. While these arrive, the stream needs few keep-alives, because a server that has
+     * fallen silent is noticed here: it is left when it has sent nothing for a while, although the leader's map was newer at the last heartbeat.
+     */
+    void check(long revision) {
+        lock.lock();
+        try {
+            boolean stuck = map.revision() < leadersRevision && followed != null && followed.isSilent();
+            if (followed != null && (stuck || (revision == UNCHECKED) != (leadersRevision == UNCHECKED))) {
+                followed.leave();
+            }
+            leadersRevision = revision;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns whether heartbeats check the new stream. */
+    private boolean begin(MapStream next) {
+        lock.lock();
+        try {
+            followed = next;
+            return leadersRevision != UNCHECKED;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private void run() {
         try {
             while (true) {
@@ -99,12 +134,16 @@ public final class ClusterMapWatch implements Closeable {
     private void follow(Endpoint endpoint, Endpoint.Connection connection) throws InterruptedException {
         MapStream stream = new MapStream();
         try {
-            WatchMapRequest request =
-                    WatchMapRequest.newBuilder().setRevision(askFrom).build();
+            boolean checked = begin(stream);
+            WatchMapRequest request = WatchMapRequest.newBuilder()
+                    .setRevision(askFrom)
+                    .setChecked(checked)
+                    .build();
             connection.stub().watchMap(request, stream);
             MapUpdates updates = new MapUpdates();
             while (true) {
-                Optional<MapUpdate> update = stream.next(MetadataClientLimits.WATCH_SILENCE);
+                Optional<MapUpdate> update = stream.next(
+                        checked ? MetadataClientLimits.CHECKED_WATCH_SILENCE : MetadataClientLimits.WATCH_SILENCE);
                 if (update.isEmpty()) {
                     break;
                 }

@@ -5,9 +5,14 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.Heartbeat;
+import io.coffer.common.metadata.cluster.TimeReply;
 import io.coffer.common.time.ClusterClock;
 import java.io.Closeable;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +23,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends this process's heartbeat to the system group's leader every second, and receives the cluster's time. */
+/** Sends a node's heartbeat to the system group's leader every second. The answer has the cluster's time, and checks the watch of the map. */
 public final class HeartbeatSender implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatSender.class);
 
@@ -28,6 +33,10 @@ public final class HeartbeatSender implements Closeable {
     private final Consumer<String> removed;
     private final CountDownLatch answered = new CountDownLatch(1);
     private final Thread thread = Thread.ofVirtual().name("heartbeats").unstarted(this::run);
+    private final List<HeartbeatSender> passengers = new CopyOnWriteArrayList<>();
+
+    /** Guarded by this. */
+    private boolean carried;
 
     private HeartbeatSender(
             RemoteMetadataClient client,
@@ -71,25 +80,35 @@ public final class HeartbeatSender implements Closeable {
         return sender;
     }
 
+    /** Sends the heartbeats of another role of this process in the same call. Only a metaserver may do so. */
+    public void carry(HeartbeatSender other) {
+        passengers.add(other);
+    }
+
     private void run() {
         long period = MetadataClientLimits.HEARTBEAT_PERIOD.toMillis();
         try {
             while (true) {
+                awaitOwnTurn();
                 long began = System.nanoTime();
                 boolean awaitsTime = false;
+                Map<HeartbeatSender, Heartbeat> others = collect();
+                Set<HeartbeatSender> aboard = others.keySet();
                 try {
                     // An old one is worth nothing: the next one goes out in its place.
-                    Heartbeat heartbeat = heartbeats.apply(clock.ownMillis());
-                    long millis = client.heartbeat(heartbeat)
-                            .get(2 * period, TimeUnit.MILLISECONDS)
-                            .clusterMillis();
-                    awaitsTime = millis <= 0 && answered.getCount() > 0;
-                    // None from a leader that doesn't know it yet.
-                    if (millis > 0) {
-                        clock.learn(millis);
-                        answered.countDown();
+                    TimeReply reply = client.heartbeat(make(), List.copyOf(others.values()))
+                            .get(2 * period, TimeUnit.MILLISECONDS);
+                    awaitsTime = reply.clusterMillis() <= 0 && answered.getCount() > 0;
+                    learn(reply);
+                    for (HeartbeatSender other : aboard) {
+                        other.setCarried(reply.carried() && reply.clusterMillis() > 0);
+                        if (reply.carried()) {
+                            other.learn(reply);
+                        }
                     }
                 } catch (ExecutionException | TimeoutException | RuntimeException e) {
+                    aboard.forEach(other -> other.setCarried(false));
+                    client.watch().check(ClusterMapWatch.UNCHECKED);
                     if (e.getCause() instanceof RefusedException refused && refused.refusal() == Refusal.NODE_REMOVED) {
                         removed.accept(refused.detail());
                         return;
@@ -101,6 +120,49 @@ public final class HeartbeatSender implements Closeable {
             }
         } catch (InterruptedException e) {
             // closed
+        } finally {
+            passengers.forEach(other -> other.setCarried(false));
+        }
+    }
+
+    /** A role that cannot make its heartbeat is left to itself. */
+    private Map<HeartbeatSender, Heartbeat> collect() {
+        passengers.removeIf(other -> !other.thread.isAlive());
+        Map<HeartbeatSender, Heartbeat> made = new HashMap<>();
+        for (HeartbeatSender other : passengers) {
+            try {
+                made.put(other, other.make());
+            } catch (RuntimeException e) {
+                other.setCarried(false);
+            }
+        }
+        return made;
+    }
+
+    private Heartbeat make() {
+        return heartbeats.apply(clock.ownMillis());
+    }
+
+    private void learn(TimeReply reply) {
+        client.watch().check(reply.mapRevision());
+        // A leader that does not know the time yet sends none.
+        if (reply.clusterMillis() > 0) {
+            clock.learn(reply.clusterMillis());
+            answered.countDown();
+        }
+    }
+
+    private synchronized void setCarried(boolean now) {
+        carried = now;
+        if (!now) {
+            notifyAll();
+        }
+    }
+
+    /** Waits while another sender has the heartbeats accepted. That one reports each failure within two periods. */
+    private synchronized void awaitOwnTurn() throws InterruptedException {
+        while (carried) {
+            wait();
         }
     }
 

@@ -12,13 +12,15 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one stream of map updates, of which the server sends only a few ahead. Used by one thread. */
+/** Reads one stream of map updates, of which the server sends only a few ahead. One thread reads it. */
 final class MapStream implements ClientResponseObserver<WatchMapRequest, MapUpdate> {
     /** Holds what was asked for, and the end. */
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
 
     private @Nullable ClientCallStreamObserver<WatchMapRequest> call;
     private @Nullable Status end;
+    private boolean left;
+    private volatile long heardNanos = System.nanoTime();
 
     private record Event(
             @Nullable MapUpdate update, @Nullable Status end) {}
@@ -31,6 +33,7 @@ final class MapStream implements ClientResponseObserver<WatchMapRequest, MapUpda
 
     @Override
     public void onNext(MapUpdate update) {
+        heardNanos = System.nanoTime();
         events.add(new Event(update, null));
     }
 
@@ -44,9 +47,19 @@ final class MapStream implements ClientResponseObserver<WatchMapRequest, MapUpda
         events.add(new Event(null, Status.OK));
     }
 
+    /** Whether nothing has arrived for as long as an unchecked stream may be silent, and all was read. Any thread may ask. */
+    boolean isSilent() {
+        return events.isEmpty() && System.nanoTime() - heardNanos >= MetadataClientLimits.WATCH_SILENCE.toNanos();
+    }
+
+    /** Ends the stream for its reader, without blaming the connection. Any thread may call it. */
+    void leave() {
+        events.add(new Event(null, null));
+    }
+
     /** Empty at the end of the stream, and if there is none in time. */
     Optional<MapUpdate> next(Duration atMost) throws InterruptedException {
-        if (end != null) {
+        if (end != null || left) {
             return Optional.empty();
         }
         Event event = atMost.isZero() ? events.poll() : events.poll(atMost.toMillis(), TimeUnit.MILLISECONDS);
@@ -54,6 +67,7 @@ final class MapStream implements ClientResponseObserver<WatchMapRequest, MapUpda
             return Optional.empty();
         }
         end = event.end();
+        left = end == null && event.update() == null;
         if (call != null && event.update() != null) {
             call.request(1);
         }
@@ -62,16 +76,15 @@ final class MapStream implements ClientResponseObserver<WatchMapRequest, MapUpda
 
     /** Why the stream gave no more. */
     String failure() {
-        return end == null ? "silent" : end.getCode() + ", " + end.getDescription();
+        return left ? "left" : end == null ? "silent" : end.getCode() + ", " + end.getDescription();
     }
 
     /** Whether the connection is of no use to others either, rather than that the server ended the stream. */
     boolean isConnectionBroken() {
         // A server that denies the watch is reachable, and will deny other calls explicitly too.
         return end == null
-                || !end.isOk()
-                        && end.getCode() != Status.Code.ABORTED
-                        && end.getCode() != Status.Code.PERMISSION_DENIED;
+                ? !left
+                : !end.isOk() && end.getCode() != Status.Code.ABORTED && end.getCode() != Status.Code.PERMISSION_DENIED;
     }
 
     void cancel() {

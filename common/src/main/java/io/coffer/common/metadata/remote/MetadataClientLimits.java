@@ -32,6 +32,12 @@ final class MetadataClientLimits {
     /** A watch that is silent for this long moves to another server; servers send a keep-alive every second. */
     static final Duration WATCH_SILENCE = Duration.ofSeconds(4);
 
+    /** The same for a watch that heartbeats check, to which servers send a keep-alive three times in this period. */
+    static final Duration CHECKED_WATCH_SILENCE = Duration.ofMinutes(1);
+
+    /** The least time between two attempts to watch the changes at one server. */
+    static final Duration CHANGES_RETRY = Duration.ofSeconds(2);
+
     /** Messages of a watch that wait to be taken. */
     static final int WATCH_WINDOW = 8;
 

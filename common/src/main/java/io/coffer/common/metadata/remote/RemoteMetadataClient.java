@@ -7,6 +7,7 @@ import io.coffer.common.concurrent.Outcomes;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
@@ -58,6 +59,7 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
     private final AtomicInteger calls = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
     private final ClusterMapWatch watch;
+    private final ChangeWatch changeWatch;
     private volatile @Nullable String dismissed;
 
     /**
@@ -84,6 +86,7 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
         this.watch = new ClusterMapWatch(endpoints);
         watch.listen(endpoints::update);
         watch.start();
+        this.changeWatch = new ChangeWatch(endpoints, watch, ticker);
     }
 
     /** The cluster map, kept up to date. */
@@ -158,13 +161,20 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
     }
 
     @Override
+    public Changes changes() {
+        return changeWatch.changes();
+    }
+
+    @Override
     public long birthMillis(long nowMillis) {
         return Math.max(nowMillis, time.millis());
     }
 
-    /** Sends a node's heartbeat to the leader of the system group. */
-    public CompletableFuture<TimeReply> heartbeat(Heartbeat heartbeat) {
-        HeartbeatRequest message = RpcCodec.encode(heartbeat);
+    /** Sends a node's heartbeat to the leader of the system group. A metaserver may add those of other nodes. */
+    CompletableFuture<TimeReply> heartbeat(Heartbeat heartbeat, List<Heartbeat> carried) {
+        HeartbeatRequest message = RpcCodec.encode(heartbeat).toBuilder()
+                .addAllCarried(carried.stream().map(RpcCodec::encode).toList())
+                .build();
         return call(
                 GroupId.SYSTEM,
                 null,
@@ -212,6 +222,7 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
     /** Calls in flight fail. */
     @Override
     public void close() {
+        changeWatch.close();
         watch.close();
         endpoints.close();
     }

@@ -1,6 +1,7 @@
 package io.coffer.gateway.access.auth;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.concurrent.Activity;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.identity.IdentityChangesReply;
@@ -8,6 +9,7 @@ import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.ResolvedReply;
 import io.coffer.common.metadata.identity.Session;
+import io.coffer.common.time.Ticker;
 import io.coffer.common.unit.MemoryBudget;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.PolicyCounts;
@@ -68,7 +70,7 @@ public final class ClusterCredentials implements CredentialSource {
     /** About what the holder of a lineage takes in memory without its policies. */
     private static final int HOLDER_BYTES = 1000;
 
-    /** Entries that are unused for this long are dropped, so that an idle gateway stops polling. */
+    /** Entries that are unused for this long are dropped. */
     private static final long IDLE_MILLIS = Duration.ofMinutes(30).toMillis();
 
     /** The reply for one key can have 2 MiB. The tenant of a key is unknown before it, so keys take turns, and sessions by their accounts. */
@@ -87,6 +89,10 @@ public final class ClusterCredentials implements CredentialSource {
     private final ReentrantLock changing = new ReentrantLock();
     private final ReentrantLock watching = new ReentrantLock();
     private final AtomicLong watches = new AtomicLong();
+    private final Activity lookups = new Activity(Ticker.SYSTEM);
+
+    /** The time of the last search for unused entries. Guarded by {@link #watching}. */
+    private long sweptMillis;
 
     /** By {@link Party#group}. Guarded by {@link #changing}, as is the sum of their bytes. */
     private final Map<String, Holding> holdings = new HashMap<>();
@@ -235,6 +241,7 @@ public final class ClusterCredentials implements CredentialSource {
     }
 
     private @Nullable Entry believed(Object name, long now) {
+        lookups.note();
         Entry entry = known.get(name);
         if (entry == null) {
             entry = unknown.get(name);
@@ -341,6 +348,11 @@ public final class ClusterCredentials implements CredentialSource {
         }
     }
 
+    /** The lookups of keys and sessions. Without them, nothing needs to be confirmed. */
+    public Activity lookups() {
+        return lookups;
+    }
+
     /** Asks what has changed, forgets that, and confirms the rest. Without an answer nothing is confirmed, and requests soon ask for themselves. */
     public void watch() {
         try {
@@ -357,8 +369,10 @@ public final class ClusterCredentials implements CredentialSource {
         try {
             // A watch that began after this call has already done its work.
             if (watches.get() == before) {
-                if (watches.incrementAndGet() % 1000 == 0) {
-                    long now = clock.millis();
+                watches.incrementAndGet();
+                long now = clock.millis();
+                if (!isWithin(now - sweptMillis, IDLE_MILLIS / 4)) {
+                    sweptMillis = now;
                     forgetIf(entry -> now - entry.usedMillis > IDLE_MILLIS);
                 }
                 if (!known.isEmpty() && metadata.hasReached(KnownVersions.IDENTITIES)) {

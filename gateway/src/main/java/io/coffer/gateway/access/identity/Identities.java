@@ -70,6 +70,7 @@ public record Identities(
     public List<Job> jobs() {
         return List.of(
                 Job.every(JobKind.IDENTITY_WATCH, ClusterCredentials.WATCH_EVERY, credentials::follow)
+                        .watching(credentials.lookups())
                         .abandonedAfter(Duration.ZERO),
                 Job.every(JobKind.KEY_USAGE, KeyUses.STORE_EVERY, uses::store).abandonedAfter(Duration.ZERO));
     }

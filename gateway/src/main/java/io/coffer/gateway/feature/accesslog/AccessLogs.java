@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.accesslog;
 
+import io.coffer.common.concurrent.Activity;
 import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.job.Job;
@@ -8,6 +9,7 @@ import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.time.Ticker;
 import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.grants.AccessLists;
@@ -64,6 +66,7 @@ public final class AccessLogs implements AccessLog, Measured {
     private final LogUploads uploads;
     private final LogConfigurations configurations;
     private final ConcurrentHashMap<LogRoute, LogStream> streams = new ConcurrentHashMap<>();
+    private final Activity lines = new Activity(Ticker.SYSTEM);
     private volatile @Nullable Spool spool;
 
     /**
@@ -130,6 +133,7 @@ public final class AccessLogs implements AccessLog, Measured {
                         line, TimeUnit.MILLISECONDS.toDays(logged.origin().arrivedMillis()));
                 return stream;
             });
+            lines.note();
         } catch (RequestException e) {
             ledger.countDropped(LogLedger.Loss.UNREADABLE, 1);
         } catch (RuntimeException e) {
@@ -162,6 +166,8 @@ public final class AccessLogs implements AccessLog, Measured {
         ExecutorService shippers = Executors.newFixedThreadPool(AT_A_TIME, new NamedThreads("access-log"));
         Scheduler.Running jobs = scheduler.start(
                 Job.every(JobKind.ACCESS_LOG_DELIVERY, TICK, () -> tick(shippers, false))
+                        .watching(lines)
+                        .awakeWhile(() -> !streams.isEmpty())
                         .stopping(this::stopped),
                 sweeper().job(share));
         return () -> {

@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.accesslog;
 
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.GatewayShare;
@@ -32,6 +33,9 @@ final class LogSweeper {
     private final LogLedger ledger;
     private final InstantSource clock;
 
+    /** Whether the last round has met a bucket whose log is swept from here. */
+    private boolean hasSources;
+
     LogSweeper(BucketService buckets, LogConfigurations configurations, LogLedger ledger, InstantSource clock) {
         this.buckets = buckets;
         this.configurations = configurations;
@@ -42,6 +46,8 @@ final class LogSweeper {
     /** The rounds over this gateway's share of the buckets. */
     Job job(GatewayShare.Source share) {
         return Job.every(JobKind.ACCESS_LOG_SWEEP, SHORTEST_PAUSE, () -> round(share.get()))
+                .watching(Changes.Kind.SETTINGS)
+                .awakeWhile(() -> hasSources)
                 .firstAfter(GRACE)
                 .resting(PAUSE_FACTOR)
                 .abandonedAfter(Duration.ZERO);
@@ -49,8 +55,10 @@ final class LogSweeper {
 
     void round(LongPredicate isMine) throws RequestException {
         Set<LogConfigurations.Destination> visited = new HashSet<>();
+        hasSources = false;
         Pages.forEach(buckets.pages(null), bucket -> {
             if (AccessLog.isOn(bucket) && isMine.test(bucket.id().value())) {
+                hasSources = true;
                 sweep(bucket, visited);
             }
         });

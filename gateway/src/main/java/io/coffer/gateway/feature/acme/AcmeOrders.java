@@ -5,6 +5,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Step;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.gateway.core.error.RequestException;
@@ -25,6 +26,7 @@ import java.util.Set;
 final class AcmeOrders {
     private static final Duration BUSY = Duration.ofMillis(200);
     private static final Duration IDLE = Duration.ofSeconds(1);
+    private static final Duration LONGEST_SLEEP = Duration.ofSeconds(5);
     private static final Duration DISABLED = Duration.ofMinutes(1);
 
     private final Acme.Parts cluster;
@@ -43,6 +45,8 @@ final class AcmeOrders {
 
     Job job() {
         return Job.of(JobKind.ACME_ORDERS, this::step, BUSY, settings.enabled() ? IDLE : DISABLED)
+                .watching(Changes.Kind.SETTINGS)
+                .awakeWhile(settings::enabled, LONGEST_SLEEP)
                 .firstAfter(Duration.ofSeconds(2));
     }
 

@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.acme;
 
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
+import io.coffer.common.metadata.Changes;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.HostCertificate;
 import io.coffer.gateway.core.http.TlsIdentity;
@@ -67,7 +68,9 @@ public final class AcmeWatch {
         } catch (RequestException | GeneralSecurityException | IllegalStateException e) {
             LOG.warn("the certificates from ACME cannot be loaded yet: {}", e.getMessage());
         }
-        return Job.every(JobKind.ACME_WATCH, INTERVAL, this::load).abandonedAfter(Duration.ZERO);
+        return Job.every(JobKind.ACME_WATCH, INTERVAL, this::load)
+                .watching(Changes.Kind.SETTINGS)
+                .abandonedAfter(Duration.ZERO);
     }
 
     /** A configured name is served even if the orderer has retired it, because the orderer may have older settings. */

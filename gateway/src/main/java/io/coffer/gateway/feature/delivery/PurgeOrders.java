@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.delivery;
 
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -33,15 +34,13 @@ public final class PurgeOrders {
         }
     }
 
-    /** Applies the new orders to a cache. One that holds nothing costs no call. */
+    /** Applies the new orders to a cache. */
     public void applyTo(ObjectCache cache) throws RequestException {
-        if (cache.isInUse()) {
-            cache.purge(orders.read().value());
-        }
+        cache.purge(orders.read().value());
     }
 
-    /** Does that every second. */
+    /** Does that within a second of each order. */
     public Job job(ObjectCache cache) {
-        return Job.every(JobKind.CACHE_PURGE, INTERVAL, () -> applyTo(cache));
+        return Job.every(JobKind.CACHE_PURGE, INTERVAL, () -> applyTo(cache)).watching(Changes.Kind.SETTINGS);
     }
 }

@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.domain;
 
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.HostMatch;
@@ -56,7 +57,9 @@ public final class DomainWatch {
     /** Loads the domains now, so that none is mistaken for an S3 host after a start, and returns the job that follows their changes. */
     public Job loadAndFollow() {
         look();
-        return Job.every(JobKind.DOMAIN_WATCH, INTERVAL, this::load).abandonedAfter(Duration.ZERO);
+        return Job.every(JobKind.DOMAIN_WATCH, INTERVAL, this::load)
+                .watching(Changes.Kind.SETTINGS)
+                .abandonedAfter(Duration.ZERO);
     }
 
     /** The target of each domain, by its name. */

@@ -4,6 +4,7 @@ import io.coffer.common.concurrent.Signal;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Step;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.error.WorkStop;
@@ -71,6 +72,8 @@ final class Reports implements AutoCloseable {
                 .limitedTo(VERSIONS_PER_SECOND, counts.listed::sum)
                 .resting(1)
                 .wokenBy(signal)
+                .watching(Changes.Kind.SETTINGS)
+                .awakeWhile(() -> oldestWantedMillis != Long.MAX_VALUE || counts.failing.get() > 0)
                 .stopping(() -> stopped)
                 .late(() -> Duration.ofMillis(clock.millis() - Math.min(clock.millis(), oldestWantedMillis))
                         .minus(EXPECTED_WITHIN));

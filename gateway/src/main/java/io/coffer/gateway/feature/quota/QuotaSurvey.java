@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.quota;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Step;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.common.metadata.quota.QuotasReply;
@@ -66,6 +67,7 @@ public final class QuotaSurvey implements Measured {
                                         .mapToInt(use -> use.quota().ledger().size())
                                         .max()
                                         .orElse(0))))
+                .watching(Changes.Kind.DATA)
                 .abandonedAfter(Duration.ZERO);
     }
 

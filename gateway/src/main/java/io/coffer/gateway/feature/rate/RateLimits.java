@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.rate;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.identity.IdentityChangesReply;
@@ -75,7 +76,9 @@ public final class RateLimits {
         } catch (RefusedException | RequestException e) {
             LOG.debug("the rate limits cannot be loaded yet", e);
         }
-        return Job.every(JobKind.RATE_LIMITS, INTERVAL, () -> follow(true)).abandonedAfter(Duration.ZERO);
+        return Job.every(JobKind.RATE_LIMITS, INTERVAL, () -> follow(true))
+                .watching(Changes.Kind.SETTINGS)
+                .abandonedAfter(Duration.ZERO);
     }
 
     void follow() throws RefusedException, RequestException {

@@ -6,6 +6,7 @@ import io.coffer.common.job.Job;
 import io.coffer.common.job.JobException;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Step;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.encryption.GroupRewrap;
@@ -85,6 +86,8 @@ final class Rewrapper implements Step {
                 .limitedTo(parts.rowsPerSecond(), self.scanned::sum)
                 .resting(1)
                 .wokenBy(self.asked)
+                .watching(Changes.Kind.SETTINGS)
+                .awakeWhile(() -> !rewrapper.seen.isEmpty())
                 .reporting(() -> rewrapper.drive == null ? Job.Amount.UNKNOWN : progress(rewrapper.drive.rewrap));
     }
 

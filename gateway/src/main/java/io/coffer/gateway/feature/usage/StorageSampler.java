@@ -6,6 +6,7 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.quota.Quantity;
@@ -61,6 +62,7 @@ public final class StorageSampler {
                         JobKind.USAGE_STORAGE,
                         () -> SHORTEST_PAUSE.plus(PAUSE_PER_BUCKET.multipliedBy(buckets)),
                         () -> sample(share))
+                .watching(Changes.Kind.DATA)
                 .firstAfter(Duration.ofSeconds(1));
     }
 

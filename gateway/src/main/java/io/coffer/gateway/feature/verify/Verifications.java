@@ -5,6 +5,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Step;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
@@ -120,6 +121,7 @@ public final class Verifications {
     /** One gateway reports the lateness for all. */
     public Job job(GatewayShare.Source mine) {
         return Job.of(JobKind.VERIFICATION, () -> step(mine.get()), Duration.ZERO, LOOKS)
+                .watching(Changes.Kind.SETTINGS)
                 .firstAfter(LOOKS)
                 .reporting(() -> checked)
                 .late(() -> mine.get().test(0) ? status().map(Status::late).orElse(Duration.ZERO) : Duration.ZERO);

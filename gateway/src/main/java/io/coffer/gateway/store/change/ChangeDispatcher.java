@@ -8,6 +8,7 @@ import io.coffer.common.job.Job;
 import io.coffer.common.job.JobException;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Scheduler;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.change.ChangeCommand;
@@ -126,8 +127,10 @@ public final class ChangeDispatcher {
             Scheduler scheduler, JobKind kind, Consumers consumers, GatewayShare.Source share, NodeId self) {
         ConsumerJob job = new ConsumerJob(kind, consumers, share, self.value().getLeastSignificantBits());
         jobs.add(job);
-        Scheduler.Running started = scheduler.start(Job.every(
-                        kind, () -> polls.values().stream().anyMatch(Poll::busy) ? BUSY : IDLE, job::pass)
+        Scheduler.Running started = scheduler.start(Job.every(kind, () -> hasSubscriptions() ? BUSY : IDLE, job::pass)
+                // A subscription begins with a change of its bucket's settings.
+                .watching(() -> hasSubscriptions() ? Changes.Kind.DATA : Changes.Kind.SETTINGS)
+                .awakeWhile(this::hasSubscriptions, IDLE)
                 .firstAfter(BUSY)
                 .wokenBy(job.signal)
                 .late(job::lateness)
@@ -139,6 +142,10 @@ public final class ChangeDispatcher {
             started.close();
             job.threads.shutdownNow();
         };
+    }
+
+    private boolean hasSubscriptions() {
+        return polls.values().stream().anyMatch(Poll::busy);
     }
 
     /** Has all groups polled at once. */

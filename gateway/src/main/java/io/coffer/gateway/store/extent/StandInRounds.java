@@ -11,6 +11,7 @@ import io.coffer.common.job.JobException;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.job.Step;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.standin.ListStandIns;
@@ -80,6 +81,8 @@ public final class StandInRounds {
         Scheduler.Running job =
                 scheduler.start(Job.of(JobKind.ERASURE_CODING, rounds::step, () -> Duration.ZERO, () -> rounds.pause)
                         .firstAfter(BETWEEN_ROUNDS)
+                        .watching(Changes.Kind.DATA)
+                        .awakeWhile(rounds.rounds::mayHaveWork)
                         .reporting(() -> new Job.Amount(rounds.coded.sum(), 0)));
         return () -> {
             job.close();

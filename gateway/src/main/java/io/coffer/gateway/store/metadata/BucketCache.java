@@ -141,7 +141,9 @@ public final class BucketCache {
 
     /** The job that confirms the cached buckets. */
     public Job watchJob() {
-        return Job.every(JobKind.BUCKET_WATCH, WATCH_EVERY, watch::follow).abandonedAfter(Duration.ZERO);
+        return Job.every(JobKind.BUCKET_WATCH, WATCH_EVERY, watch::follow)
+                .watching(watch.needs)
+                .abandonedAfter(Duration.ZERO);
     }
 
     /** Stores a bucket after a change, so that later lookups see at least that change. */

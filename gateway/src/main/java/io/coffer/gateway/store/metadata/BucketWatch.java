@@ -1,10 +1,12 @@
 package io.coffer.gateway.store.metadata;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.concurrent.Activity;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.identity.IdentityChangesReply;
 import io.coffer.common.metadata.identity.Subjects;
+import io.coffer.common.time.Ticker;
 import io.coffer.gateway.core.error.RequestException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,6 +41,8 @@ final class BucketWatch {
     /** Whether a bucket was needed since the last round. An idle gateway does not poll. */
     private volatile boolean needed;
 
+    final Activity needs = new Activity(Ticker.SYSTEM);
+
     BucketWatch(MetadataService metadata) {
         this.metadata = metadata;
     }
@@ -63,6 +67,7 @@ final class BucketWatch {
     private void noteNeed() {
         if (!needed) {
             needed = true;
+            needs.note();
         }
     }
 

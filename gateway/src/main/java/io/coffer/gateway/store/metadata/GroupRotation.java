@@ -16,6 +16,7 @@ public final class GroupRotation {
 
     private final Set<GroupId> busy = new LinkedHashSet<>();
     private int next;
+    private boolean skipped;
 
     /** The additional pause of a job that has to ask so many groups in each round. It is zero for as many as a round takes. */
     public static Duration restAfter(int groups) {
@@ -30,7 +31,13 @@ public final class GroupRotation {
             groups.add(all.get(next++));
         }
         busy.clear();
+        skipped = all.size() > PER_ROUND;
         return List.copyOf(groups);
+    }
+
+    /** Whether the last round has found work, or has not looked into every group. */
+    public boolean mayHaveWork() {
+        return skipped || !busy.isEmpty();
     }
 
     /** Returns the work that was found in a group, which is part of the next round unless there is none. */

@@ -72,6 +72,11 @@ public final class GroupRounds implements Step {
         return rotation.found(group, work);
     }
 
+    /** See {@link GroupRotation#mayHaveWork}. */
+    public boolean mayHaveWork() {
+        return rotation.mayHaveWork();
+    }
+
     /** Adds a step to this round, behind those of the other groups. */
     public void then(Job.Pass step) {
         round.add(step);

@@ -95,6 +95,10 @@ public final class Converter implements Step {
         return round.isEmpty() && !hasAdvanced ? Progress.DONE : Progress.MORE;
     }
 
+    boolean mayHaveRevisits() {
+        return rotation.mayHaveWork();
+    }
+
     private void begin() throws RefusedException, RequestException {
         hasAdvanced = false;
         if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {

@@ -8,6 +8,7 @@ import io.coffer.common.id.VersionId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobException;
 import io.coffer.common.job.JobKind;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
@@ -112,21 +113,37 @@ public final class Rewrites implements Measured {
     }
 
     public List<Job> jobs(GatewayShare.Source share, Duration packAfter) {
+        Converter converter = conversion(share);
         Packer packer = packing(share, packAfter);
         TierUpkeep upkeep = upkeep(share);
         metrics.include(upkeep);
         return List.of(
-                Job.of(JobKind.CONVERSION, conversion(share), Duration.ZERO, BETWEEN_CONVERSION_ROUNDS)
+                Job.of(JobKind.CONVERSION, converter, Duration.ZERO, BETWEEN_CONVERSION_ROUNDS)
+                        .watching(Changes.Kind.DATA)
+                        .awakeWhile(() -> unfinished.get() > 0 || converter.mayHaveRevisits())
                         .resting(new Pace(metadata::routedCalls, Ticker.SYSTEM)::restFactor)
                         .firstAfter(BETWEEN_CONVERSION_ROUNDS),
                 Job.of(JobKind.PACKING, packer, () -> Duration.ZERO, packer::betweenSweeps)
                         .resting(new Pace(metadata::routedCalls, Ticker.SYSTEM)::restFactor)
                         .firstAfter(packer.betweenSweeps()),
-                moves(share).job(),
-                locks(share).job(),
-                lockSearch(share).job(),
-                restores(share).job(),
-                upkeep.job());
+                forClasses(moves(share).job()),
+                forClasses(locks(share).job()),
+                forClasses(lockSearch(share).job()),
+                forClasses(restores(share).job()),
+                forClasses(upkeep.job()));
+    }
+
+    /** Lets a job sleep while the cluster has no storage classes. */
+    private Job forClasses(Job job) {
+        return job.watching(Changes.Kind.SETTINGS).awakeWhile(this::mayHaveClasses);
+    }
+
+    private boolean mayHaveClasses() {
+        try {
+            return !tiers.classes().all().isEmpty();
+        } catch (RequestException e) {
+            return true;
+        }
     }
 
     public ClassMover moves(GatewayShare.Source share) {

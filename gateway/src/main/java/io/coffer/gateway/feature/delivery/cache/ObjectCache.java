@@ -145,11 +145,6 @@ public final class ObjectCache implements ObjectSource, AutoCloseable, Measured 
         }
     }
 
-    /** Whether a purge could have anything to remove. */
-    public boolean isInUse() {
-        return disk != null || memory.bytes() > 0;
-    }
-
     /** Follows the purges that are new to it. One thread calls this again and again, so what the disk fails to do is tried again. */
     public void purge(Purges purges) {
         for (Purges.Purge purge : purges.since(purged)) {

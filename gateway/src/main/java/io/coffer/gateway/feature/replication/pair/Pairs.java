@@ -5,6 +5,7 @@ import io.coffer.common.concurrent.Signal;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Step;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.AccessKey;
@@ -164,6 +165,8 @@ public final class Pairs implements Measured {
     public Job job(GatewayShare.Source share) {
         return Job.of(JobKind.PAIRING, () -> step(share), () -> Duration.ZERO, this::idleDelay)
                 .wokenBy(wakes)
+                .watching(Changes.Kind.SETTINGS)
+                .awakeWhile(() -> sender != null)
                 .abandonedAfter(Duration.ofSeconds(1));
     }
 
