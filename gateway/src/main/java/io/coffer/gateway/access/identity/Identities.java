@@ -72,6 +72,9 @@ public record Identities(
                 Job.every(JobKind.IDENTITY_WATCH, ClusterCredentials.WATCH_EVERY, credentials::follow)
                         .watching(credentials.lookups())
                         .abandonedAfter(Duration.ZERO),
-                Job.every(JobKind.KEY_USAGE, KeyUses.STORE_EVERY, uses::store).abandonedAfter(Duration.ZERO));
+                Job.every(JobKind.KEY_USAGE, KeyUses.STORE_EVERY, uses::store)
+                        .watching(credentials.lookups())
+                        .awakeWhile(uses::hasUnstored)
+                        .abandonedAfter(Duration.ZERO));
     }
 }

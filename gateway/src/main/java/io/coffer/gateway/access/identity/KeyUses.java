@@ -57,6 +57,10 @@ public final class KeyUses {
         }
     }
 
+    boolean hasUnstored() {
+        return !waiting.isEmpty();
+    }
+
     /** Stores the recorded uses. Those that cannot be stored now wait for the next call. */
     public void store() {
         noted.values().removeIf(millis -> Math.abs(latestMillis - millis) >= QUIET_MILLIS);
