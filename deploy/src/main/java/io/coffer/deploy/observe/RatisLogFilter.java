@@ -32,7 +32,9 @@ public final class RatisLogFilter extends TurboFilter {
             @Nullable String format,
             Object @Nullable [] parameters,
             @Nullable Throwable thrown) {
-        if (!logger.getName().startsWith(RATIS)) {
+        // Logback asks before it looks at the level, and Ratis has many debug statements on the path of each write.
+        if (!level.isGreaterOrEqual(logger.getEffectiveLevel())
+                || !logger.getName().startsWith(RATIS)) {
             return FilterReply.NEUTRAL;
         }
         if (format != null
