@@ -28,7 +28,7 @@ public final class AdminInterface {
     }
 
     /** Creates a join token, as {@code coffer admin token create} does. */
-    static String newToken(URI admin, String role) throws IOException {
+    public static String newToken(URI admin, String role) throws IOException {
         try (AdminClient client = client(admin)) {
             return client.post(Map.of("role", role), "tokens").path("token").asString();
         } catch (AdminFailure e) {

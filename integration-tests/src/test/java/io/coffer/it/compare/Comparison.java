@@ -1,0 +1,191 @@
+package io.coffer.it.compare;
+
+import io.coffer.rules.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * Measures stores in turns. Each turn starts an empty store, measures all rows, and removes the store, so only one runs at a time.
+ * {@code integration-tests/compare} provides the namespaces and the directory, and prints the result.
+ */
+@Command(
+        name = "integration-tests/compare",
+        description = "Compare Coffer with MinIO, and print the result as Markdown.",
+        sortOptions = false,
+        showDefaultValues = true,
+        usageHelpWidth = 120)
+public final class Comparison implements Callable<Integer> {
+    private static final String CLUSTER_ROWS = "idle,first,get-4k-32,get-1m-32,get-16m-32,"
+            + "put-4k-1,put-4k-32,put-1m-1,put-1m-32,put-16m-1,restic,rclone,aws,veeam";
+    private static final String SINGLE_ROWS = "idle,first,get-4k-1,get-4k-32,get-1m-32,get-16m-1,get-16m-32,"
+            + "put-4k-1,put-4k-32,put-1m-1,put-1m-32,put-16m-1,list,delete-1,delete-32";
+
+    /** The load of the row {@code first}. */
+    private static final String FIRST_LOAD = "put-4k-32";
+
+    @Option(names = "--single", description = "Compare single nodes with one directory instead of clusters.")
+    private boolean single;
+
+    @Option(
+            names = "--stores",
+            paramLabel = "LIST",
+            description = "The columns: coffer, coffer-tls, minio, minio-tls, or the path of another built checkout of"
+                    + " Coffer. By default the first four, or coffer,minio with --single.")
+    private Optional<String> stores = Optional.empty();
+
+    @Option(
+            names = "--rows",
+            paramLabel = "LIST",
+            description = {
+                "The rows, in their order. Those of get, put and delete take any size and number of connections.",
+                "For clusters: " + CLUSTER_ROWS,
+                "With --single: " + SINGLE_ROWS
+            })
+    private Optional<String> rows = Optional.empty();
+
+    @Option(names = "--rounds", paramLabel = "N", description = "The turns of each store.")
+    private int rounds = 3;
+
+    @Option(names = "--window", paramLabel = "SECONDS", description = "The length of a timed row.")
+    private int window = 20;
+
+    @Option(names = "--warm-up", paramLabel = "SECONDS", description = "Unmeasured load for Coffer in each turn.")
+    private int warmUp = 120;
+
+    @Option(names = "--scale", paramLabel = "FACTOR", description = "Multiplies the amounts of data.")
+    private double scale = 1;
+
+    @Option(names = "--delay", paramLabel = "MILLIS", description = "The added round trip between nodes; 0 for none.")
+    private int delay = 1;
+
+    @Option(names = "--work", hidden = true, required = true)
+    private Path work;
+
+    @Option(names = "--help", usageHelp = true, description = "Print this text.")
+    private boolean help;
+
+    public static void main(String[] arguments) {
+        System.exit(new CommandLine(new Comparison())
+                .setExecutionExceptionHandler((failure, _, _) -> {
+                    System.err.println("compare: " + failure.getMessage());
+                    return 2;
+                })
+                .execute(arguments));
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        if (rounds < 1 || window < 1 || !(scale > 0) || warmUp < 0 || delay < 0) {
+            throw new IllegalArgumentException(
+                    "--rounds, --window and --scale must be positive, and --warm-up and --delay not negative");
+        }
+        List<String> names = words(rows.orElse(single ? SINGLE_ROWS : CLUSTER_ROWS));
+        List<String> columns = words(stores.orElse(single ? "coffer,minio" : "coffer,minio,coffer-tls,minio-tls"));
+        List<Row> loads = loads(names);
+        List<Product> products = new ArrayList<>();
+        for (String column : columns) {
+            products.add(product(column));
+        }
+        Table table = new Table(columns, rounds, work.resolve("result.md"));
+        try (Testbed testbed = new Testbed(work, single ? 1 : 4, Duration.ofMillis(delay))) {
+            describe(table, testbed, columns, products);
+            List<String> order = new ArrayList<>(columns);
+            for (int round = 1; round <= rounds; round++) {
+                for (String column : order) {
+                    System.err.printf("== round %d of %d: %s%n", round, rounds, column);
+                    Product product = products.get(columns.indexOf(column));
+                    try (Turn turn = new Turn(testbed, table, column, Duration.ofSeconds(window), scale)) {
+                        take(turn, product, names, loads);
+                    }
+                }
+                Collections.rotate(order, -1);
+            }
+        }
+        return table.hasFailures() ? 1 : 0;
+    }
+
+    private static List<String> words(String list) {
+        return List.of(list.split(",")).stream().distinct().toList();
+    }
+
+    private static List<Row> loads(List<String> names) throws IOException {
+        List<Row> loads = new ArrayList<>();
+        for (String name : names) {
+            switch (name) {
+                case "idle", "first" -> {}
+                case "restic" -> loads.add(StockClients.restic());
+                case "rclone" -> loads.add(StockClients.rclone());
+                case "aws" -> loads.add(StockClients.aws());
+                case "veeam" -> loads.add(VeeamPattern::measure);
+                default -> loads.add(BenchRows.named(name));
+            }
+        }
+        return loads;
+    }
+
+    private static Product product(String name) throws IOException {
+        if (name.equals("minio") || name.equals("minio-tls")) {
+            return new MinioServers();
+        }
+        if (name.equals("coffer") || name.equals("coffer-tls")) {
+            return new CofferNodes(Checkout.directory());
+        }
+        if (!Files.exists(Path.of(name, "deploy/target/built"))) {
+            throw new IllegalArgumentException(name + " is neither a store that --help lists nor a built checkout;"
+                    + " running its ./coffer once builds a checkout");
+        }
+        return new CofferNodes(Path.of(name).toAbsolutePath());
+    }
+
+    private void take(Turn turn, Product product, List<String> names, List<Row> loads) throws IOException {
+        if (!turn.attempt(_ -> turn.start(product))) {
+            return;
+        }
+        if (names.contains("idle")) {
+            turn.attempt(Turn::measureIdle);
+        }
+        if (names.contains("first")) {
+            turn.attempt(BenchRows.tenSeconds(FIRST_LOAD, "in the first ten seconds of load"));
+        }
+        if (product.needsWarmUp() && warmUp > 0 && (!loads.isEmpty() || names.contains("first"))) {
+            turn.attempt(BenchRows.warmUp(Duration.ofSeconds(warmUp)));
+        }
+        for (Row row : loads) {
+            turn.attempt(row);
+        }
+        if (names.contains("first")) {
+            turn.attempt(BenchRows.tenSeconds(FIRST_LOAD, "in ten seconds at the end of the turn"));
+        }
+    }
+
+    private void describe(Table table, Testbed testbed, List<String> columns, List<Product> products) throws Exception {
+        table.note(
+                ("Each cell has the median of its rounds (%d), with the lowest and the highest value. In each round, the"
+                                + " stores take turns, and each starts empty.")
+                        .formatted(rounds));
+        table.note("Timed rows last %d s, and the scale is %s. Coffer first gets %d s of unmeasured load."
+                .formatted(window, scale, warmUp));
+        table.note("All servers and clients share %d cores and one file system. Clients talk to the first node."
+                .formatted(Runtime.getRuntime().availableProcessors()));
+        table.note(testbed.describe());
+        for (int i = 0; i < columns.size(); i++) {
+            boolean tls = Turn.usesTls(columns.get(i));
+            table.note("`%s` is %s. Its clients use %s."
+                    .formatted(columns.get(i), products.get(i).describe(testbed, tls), tls ? "HTTPS" : "plain HTTP"));
+        }
+        if (!single && columns.contains("minio-tls")) {
+            table.note("MinIO cannot encrypt between its servers without encrypting for its clients too. So `minio-tls`"
+                    + " does more work than `coffer`, and its equal is `coffer-tls`.");
+        }
+    }
+}
