@@ -69,7 +69,12 @@ public final class ClusterProcesses implements AutoCloseable {
     /** Starts a cluster whose processes are those of {@code coffer node}. */
     static ClusterProcesses startNodes(Path directory, int nodes, String protection)
             throws IOException, InterruptedException {
-        return start(directory, Map.of(), nodes, List.of("--nodes=" + nodes, "--protection=" + protection));
+        return startNodes(directory, Map.of(), nodes, protection);
+    }
+
+    static ClusterProcesses startNodes(Path directory, Map<String, String> environment, int nodes, String protection)
+            throws IOException, InterruptedException {
+        return start(directory, environment, nodes, List.of("--nodes=" + nodes, "--protection=" + protection));
     }
 
     private static ClusterProcesses start(

@@ -21,6 +21,7 @@ import io.coffer.common.metadata.SystemGroupCommand;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
@@ -60,6 +61,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -68,6 +70,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * A store in this process with two bucket groups, so that every other bucket lives in the same one, and a way to step in where chunks
@@ -89,6 +92,7 @@ final class SplitStore implements AutoCloseable {
     private final SecretSealer sealer;
     private final RootKeys roots;
     private final AccountId root;
+    private final LongAdder metadataCalls = new LongAdder();
 
     SplitStore(Path directory) throws Exception {
         ClusterId cluster = new ClusterId(UUID.randomUUID());
@@ -155,6 +159,21 @@ final class SplitStore implements AutoCloseable {
 
     /** A gateway whose configuration has switches. */
     Store serve(S3Settings settings, Layer switches, AuditLog audit) throws Exception {
+        Gateway gateway = gateway(settings, switches, audit, InstantSource.system());
+        open(gateway.startJobs(
+                new Scheduler(Ticker.SYSTEM, WallClock.SYSTEM),
+                new NodeId(UUID.randomUUID()),
+                new CrashableFileSystem(),
+                Duration.ofHours(1)));
+        return listen(gateway);
+    }
+
+    /** A gateway that works only for requests: it has no jobs, and its clock stands still, so that its caches never expire. */
+    Store serveWithoutUpkeep() throws Exception {
+        return listen(gateway(S3Settings.DEFAULT, Layer.EMPTY, AuditLog.NONE, InstantSource.fixed(Instant.now())));
+    }
+
+    private Gateway gateway(S3Settings settings, Layer switches, AuditLog audit, InstantSource clock) throws Exception {
         Gateway gateway = new Gateway(
                 new Gateway.Settings(
                         settings,
@@ -170,7 +189,7 @@ final class SplitStore implements AutoCloseable {
                         new LockSettings(),
                         Gateway.Patience.DEFAULT),
                 new Gateway.Parts(
-                        meta.client(),
+                        new CountedMetadata(meta.client(), metadataCalls),
                         node -> Optional.of(chunks),
                         (volume, extent, index) -> {},
                         sealer,
@@ -187,15 +206,14 @@ final class SplitStore implements AutoCloseable {
                         () -> "",
                         () -> ClusterMap.EMPTY,
                         Optional::empty,
-                        InstantSource.system(),
+                        clock,
                         ThreadLocalRandom::current,
                         random));
         gateway.accounts().ensureRootKey(root, StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
-        open(gateway.startJobs(
-                new Scheduler(Ticker.SYSTEM, WallClock.SYSTEM),
-                new NodeId(UUID.randomUUID()),
-                new CrashableFileSystem(),
-                Duration.ofHours(1)));
+        return gateway;
+    }
+
+    private Store listen(Gateway gateway) throws Exception {
         URI s3 = listen("s3", gateway.s3(), gateway.protocolErrors());
         URI admin = listen("admin", gateway.admin(), HttpErrorRenderer.PLAIN_TEXT);
         return open(new Store(s3, admin, StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY));
@@ -215,6 +233,27 @@ final class SplitStore implements AutoCloseable {
     private <T extends AutoCloseable> T open(T part) {
         opened.push(part);
         return part;
+    }
+
+    /** The commands and queries of its gateways so far. */
+    long metadataCalls() {
+        return metadataCalls.sum();
+    }
+
+    /** The entries of all Raft logs so far. Each takes a sync, unless several are written at once. */
+    long logEntries() {
+        return sum(meta.metrics(), "coffer.metadata.proposals");
+    }
+
+    long diskSyncs() {
+        return sum(data.metrics(), "coffer.disk.syncs");
+    }
+
+    private static long sum(MetricSet metrics, String name) {
+        return metrics.series().entrySet().stream()
+                .filter(series -> series.getKey().name().equals(name))
+                .mapToLong(series -> (long) series.getValue().getAsDouble())
+                .sum();
     }
 
     HookedChunks chunks() {
