@@ -331,6 +331,10 @@ final class ServerConnection implements FrameReceiver {
                 || read.getOffset() > ChunkDescriptor.MAX_LENGTH - read.getLength()) {
             throw new ProtocolException("a read outside of any chunk");
         }
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        if (tls != null && read.getLength() > ChunkTransport.MAX_SMALL_BYTES) {
+            ChunkTransport.encryptBodiesWhole(tls);
+        }
         if (admits(stream, chunk.disk(), READ)) {
             ReadStream begun = new ReadStream(this, stream, chunk, read);
             add(begun);

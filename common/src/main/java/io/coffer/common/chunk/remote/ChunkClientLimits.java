@@ -4,9 +4,6 @@ import java.time.Duration;
 
 /** The limits of the chunk client. */
 final class ChunkClientLimits {
-    /** Larger requests use the bulk connections, so that short ones need not queue behind them. */
-    static final long MAX_SMALL_BYTES = 64 << 10;
-
     /** The most bytes of one connection that Netty has not yet passed to the kernel; writers wait beyond that. */
     static final int MAX_OUTBOUND_BYTES = 4 << 20;
 

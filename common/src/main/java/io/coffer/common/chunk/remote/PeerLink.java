@@ -215,8 +215,7 @@ final class PeerLink {
                 SslHandler handler = tls.newHandler(channel.alloc(), peer.host(), peer.port());
                 handler.setHandshakeTimeoutMillis(ChunkClientLimits.CONNECT_TIMEOUT.toMillis());
                 if (bulk) {
-                    // A body is encrypted into one buffer, instead of one for each TLS record.
-                    handler.setWrapDataSize(0);
+                    ChunkTransport.encryptBodiesWhole(handler);
                 }
                 channel.pipeline().addLast(handler);
                 handler.handshakeFuture().addListener(done -> {

@@ -64,7 +64,7 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
     }
 
     private PeerConnection connection(long bytes) throws ChunkException {
-        return bytes <= ChunkClientLimits.MAX_SMALL_BYTES
+        return bytes <= ChunkTransport.MAX_SMALL_BYTES
                 ? small.get()
                 : bulk.get(Math.floorMod(turns.getAndIncrement(), bulk.size())).get();
     }
