@@ -1,16 +1,17 @@
 package io.coffer.metaserver;
 
-import io.coffer.common.concurrent.NamedThreads;
+import io.coffer.common.concurrent.Alarm;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.id.RequestId;
+import io.coffer.common.metadata.Command;
+import io.coffer.common.metadata.Reply;
 import io.coffer.metaserver.command.CommandBatcher;
 import io.coffer.metaserver.consensus.ConsensusGroup;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -22,21 +23,29 @@ final class GroupMembers implements Closeable {
     private final ConcurrentSkipListMap<GroupId, Member> members = new ConcurrentSkipListMap<>();
     private final Function<ConsensusGroup, CommandBatcher> batchers;
 
-    /** Fails what is past its deadline. */
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(new NamedThreads("deadlines"));
+    /** Set while commands are unanswered. */
+    private final Alarm deadlines = new Alarm(() -> Thread.startVirtualThread(this::expire));
 
     /** A group and what gathers its commands. */
     record Member(ConsensusGroup group, CommandBatcher batcher, LongAdder snapshotPages) {}
 
     GroupMembers(Function<ConsensusGroup, CommandBatcher> batchers) {
         this.batchers = batchers;
-        long period = DEADLINE_CHECKS.toMillis();
-        timer.scheduleWithFixedDelay(
-                () -> members.values().forEach(member -> member.batcher().expire()),
-                period,
-                period,
-                TimeUnit.MILLISECONDS);
+    }
+
+    /** Commits a command, or fails it when it is past its deadline. */
+    <R extends Reply> CompletableFuture<R> submit(Member member, RequestId request, Command<R> command) {
+        CompletableFuture<R> reply = member.batcher().submit(request, command);
+        deadlines.within(DEADLINE_CHECKS);
+        return reply;
+    }
+
+    private void expire() {
+        for (Member member : members.values()) {
+            if (member.batcher().expire()) {
+                deadlines.within(DEADLINE_CHECKS);
+            }
+        }
     }
 
     /** Takes a group in that was opened; one that is replaced takes no more commands. */
@@ -79,7 +88,7 @@ final class GroupMembers implements Closeable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        deadlines.close();
         members.values().forEach(member -> member.batcher().close());
     }
 }

@@ -64,7 +64,7 @@ final class LocalMetadataClient implements MetadataClient {
             return CompletableFuture.failedFuture(e);
         }
         member.group().countRequest();
-        return member.batcher().submit(request, command);
+        return members.submit(member, request, command);
     }
 
     @Override

@@ -228,10 +228,11 @@ public final class CommandBatcher implements Closeable, Measured {
                 : new MetadataUnavailableException("the proposal failed", failure);
     }
 
-    /** Fails the commands that are past their deadline. Call it a few times per second. */
-    public void expire() {
+    /** Fails the commands that are past their deadline. Call it a few times per second for as long as it returns true. */
+    public boolean expire() {
         long limit = ticker.nanos() - limits.deadline().toNanos();
         List<Waiting> late = new ArrayList<>();
+        boolean busy;
         lock.lock();
         try {
             for (Waiting first; (first = waiting.peek()) != null && first.since - limit < 0; ) {
@@ -244,6 +245,7 @@ public final class CommandBatcher implements Closeable, Measured {
                     late.addAll(batch.commands);
                 }
             }
+            busy = !waiting.isEmpty() || !inFlight.isEmpty();
         } finally {
             lock.unlock();
         }
@@ -251,6 +253,7 @@ public final class CommandBatcher implements Closeable, Measured {
             command.reply.completeExceptionally(new MetadataUnavailableException(
                     "not committed within " + limits.deadline().toMillis() + " ms", null));
         }
+        return busy;
     }
 
     @Override

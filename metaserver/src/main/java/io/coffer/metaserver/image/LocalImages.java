@@ -1,6 +1,7 @@
 package io.coffer.metaserver.image;
 
-import io.coffer.common.concurrent.NamedThreads;
+import io.coffer.common.concurrent.Alarm;
+import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.FileSystem;
@@ -24,8 +25,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
@@ -52,8 +51,10 @@ public final class LocalImages implements ImageSource, Closeable {
     private final RaftNode raft;
     private final BooleanSupplier hasRoom;
     private final Ticker ticker;
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(new NamedThreads("images"));
+
+    /** Set while there are images. Deleting one may wait for the disk, so it gets its own thread. */
+    private final Alarm abandoned = new Alarm(
+            () -> Threads.PLATFORM.unstarted("images", this::releaseAbandoned).start());
 
     /** How the files of each image are verified, by its name. */
     private final Map<String, StateCheck> checks = new ConcurrentHashMap<>();
@@ -71,7 +72,6 @@ public final class LocalImages implements ImageSource, Closeable {
         this.raft = raft;
         this.hasRoom = hasRoom;
         this.ticker = ticker;
-        timer.scheduleWithFixedDelay(this::releaseAbandoned, LOOKS.toMillis(), LOOKS.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Deletes the images that an earlier process has left in a metaserver's directory. */
@@ -90,6 +90,7 @@ public final class LocalImages implements ImageSource, Closeable {
             GroupImage image = copy(member, name);
             checks.put(name, member.check());
             keptNanos.put(name, ticker.nanos());
+            abandoned.within(LOOKS);
             return image;
         } catch (DamagedFileException e) {
             images.deleteRecursively(name);
@@ -193,11 +194,14 @@ public final class LocalImages implements ImageSource, Closeable {
                 LOG.warn("an image that no backup needs can't be deleted before the next start", e);
             }
         });
+        if (!keptNanos.isEmpty()) {
+            abandoned.within(LOOKS);
+        }
     }
 
     @Override
     public void close() throws IOException {
-        timer.shutdownNow();
+        abandoned.close();
         for (String image : keptNanos.keySet()) {
             release(image);
         }

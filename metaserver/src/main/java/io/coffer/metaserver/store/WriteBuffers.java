@@ -22,6 +22,9 @@ final class WriteBuffers implements AutoCloseable {
     /** Between two looks. A busy group fills some 10 MiB in that time. */
     private static final Duration PAUSE = Duration.ofMillis(250);
 
+    /** The pause after a look that found no group changed. */
+    private static final Duration QUIET_PAUSE = Duration.ofSeconds(1);
+
     /** How long a group keeps rows in memory alone that nobody adds to. */
     static final Duration IDLE = Duration.ofMinutes(5);
 
@@ -102,9 +105,12 @@ final class WriteBuffers implements AutoCloseable {
 
     private void run() {
         try {
+            boolean changed = false;
             while (true) {
-                Thread.sleep(PAUSE);
-                look(System.nanoTime());
+                Thread.sleep(changed ? PAUSE : QUIET_PAUSE);
+                long now = System.nanoTime();
+                look(now);
+                changed = groups.values().stream().anyMatch(held -> held.seenNanos == now);
             }
         } catch (InterruptedException e) {
             // closed
