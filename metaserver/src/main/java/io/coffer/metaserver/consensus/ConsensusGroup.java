@@ -102,7 +102,7 @@ public final class ConsensusGroup implements Proposer {
         this.kept = kept;
         this.copies = copies;
         RaftLog log = division.getRaftLog();
-        this.logWatch = new LogWatch(() -> lastEntry(log), log::getFlushIndex);
+        this.logWatch = new LogWatch(LogLock.of(log), () -> lastEntry(log), log::getFlushIndex);
         copies.opened(division.getRaftLog(), machine.retention(), machine.integrity());
     }
 

@@ -19,6 +19,24 @@ final class ConsensusLimits {
     /** The most bytes of pending entries, which bounds the memory that a stalled disk can cost. */
     static final long PENDING_BYTES = 32L << 20;
 
+    /** Requests with entries that a member has not answered yet. Each has at most {@link #ENTRY_BYTES}. */
+    static final int UNANSWERED_APPENDS = 8;
+
+    /** How long a leader waits for the answer to one of them. */
+    static final Duration APPEND = Duration.ofSeconds(3);
+
+    /** After a refusal or an error, Ratis' own appender serves a member for at least this long, so that its repeated requests have been handled. */
+    static final Duration UNSTEADY = Duration.ofSeconds(1);
+
+    /** How long a new connection to the Raft port may stay silent, and how long its caller waits to be greeted. */
+    static final Duration LINK_OPENING = Duration.ofSeconds(10);
+
+    /** The pause after a peer has not accepted a link. */
+    static final Duration LINK_RETRY = Duration.ofSeconds(5);
+
+    /** A silent connection of Ratis' gRPC is pinged after this time. */
+    static final Duration IDLE_PING = Duration.ofMinutes(1);
+
     /** Closed segments whose entries stay in memory, per group. Followers close behind are served from there. */
     static final int CACHED_SEGMENTS = 1;
 

@@ -3,6 +3,7 @@ package io.coffer.metaserver.consensus;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,6 +14,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -34,6 +36,9 @@ final class DurableAppends {
 
     /** The members that are installing a checkpoint, and take no entries meanwhile. */
     private final Set<RaftServer.Division> installing = ConcurrentHashMap.newKeySet();
+
+    /** Held while a member takes entries. Ratis fails if two connections append at once, and that member would never stand for election again. */
+    private final Map<RaftGroupMemberId, Object> turns = new ConcurrentHashMap<>();
 
     /** @param overlaps whether the log may have entries at its indexes, which it would replace */
     private record Append(RaftServer.Division member, long term, boolean overlaps, CompletableFuture<Void> finished) {}
@@ -95,6 +100,16 @@ final class DurableAppends {
 
     private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto received) throws IOException {
         RaftServer.Division member = member(received.getServerRequest());
+        if (received.getEntriesCount() == 0) {
+            return append(member, received);
+        }
+        synchronized (turns.computeIfAbsent(member.getMemberId(), _ -> new Object())) {
+            return append(member, received);
+        }
+    }
+
+    private CompletableFuture<AppendEntriesReplyProto> append(
+            RaftServer.Division member, AppendEntriesRequestProto received) throws IOException {
         RaftLog log = member.getRaftLog();
         boolean overlaps = received.getEntriesCount() > 0
                 && (mayFollowAnotherLeader(member, received.getLeaderTerm())

@@ -1,8 +1,8 @@
 package io.coffer.metaserver.consensus;
 
-import io.coffer.common.io.IsolatedCalls;
-import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
 import java.util.function.LongSupplier;
 
 /**
@@ -16,26 +16,41 @@ final class LogWatch {
     private final LongSupplier synced;
 
     /** Ratis holds the log's lock while it waits for room in the queue to a disk that hangs. */
-    private final IsolatedCalls locked = new IsolatedCalls("log-end", TICK);
+    private final Lock lock;
+
+    /** Whether the last attempt to take the lock has failed. The next one does not wait, so that the other groups are still watched. */
+    private volatile boolean blocked;
 
     private long syncedBefore = Long.MIN_VALUE;
     private volatile int stalledSeconds;
 
     /**
-     * @param last the index of the log's last entry; may block
+     * @param lock the lock for reading the log
+     * @param last the index of the log's last entry; needs the lock
      * @param synced the index of the last entry on the disk; never blocks
      */
-    LogWatch(LongSupplier last, LongSupplier synced) {
+    LogWatch(Lock lock, LongSupplier last, LongSupplier synced) {
+        this.lock = lock;
         this.last = last;
         this.synced = synced;
     }
 
     /** The index of the last entry. If the log is blocked, at least one entry waits behind those that are synced. */
     long lastEntry() {
+        boolean locked = false;
         try {
-            return locked.call(last::getAsLong);
-        } catch (IOException e) {
+            locked = lock.tryLock() || !blocked && lock.tryLock(TICK.toMillis(), TimeUnit.MILLISECONDS);
+            blocked = !locked;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        if (!locked) {
             return synced.getAsLong() + 1;
+        }
+        try {
+            return last.getAsLong();
+        } finally {
+            lock.unlock();
         }
     }
 

@@ -1,20 +1,25 @@
 package io.coffer.metaserver.consensus;
 
+import io.coffer.common.cluster.KnownVersions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,14 +32,24 @@ import org.slf4j.LoggerFactory;
  * transfer resumes. Meanwhile it gets heartbeats only. And a member that has lost entries which it had confirmed is
  * sent them again.
  *
- * <p>Ratis has a thread for each appender, which calls everything here but what {@link Retention.Member} asks for.
+ * <p>While the member accepts everything, {@link SteadyAppends} sends the log in Ratis' place.
+ *
+ * <p>Ratis has a thread for each appender, which asks here for the next checkpoint or request and for the time to wait. Any thread may call the rest.
  */
 final class MemberAppender extends GrpcLogAppender implements Retention.Member {
     private static final Logger LOG = LoggerFactory.getLogger(MemberAppender.class);
 
     private final GroupStateMachine machine;
     private final CheckpointOffers offers;
+    private final PeerLinks links;
     private final LostEntries lost = new LostEntries();
+    private final AtomicLong callIds = new AtomicLong();
+
+    /** Set until the member has worked through its requests. Ratis sends no entries meanwhile. */
+    private volatile @Nullable SteadyAppends steady;
+
+    /** Only an answer after this time allows the steady path. */
+    private volatile Timestamp unsteadyUntil = Timestamp.currentTime();
 
     /** The checkpoint that the member is being sent. */
     private volatile @Nullable SnapshotInfo sent;
@@ -48,10 +63,16 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
     /** When the next checkpoint may be offered. */
     private long nextOfferNanos = System.nanoTime();
 
-    MemberAppender(RaftServer.Division division, LeaderState leader, FollowerInfo member, CheckpointOffers offers) {
+    MemberAppender(
+            RaftServer.Division division,
+            LeaderState leader,
+            FollowerInfo member,
+            CheckpointOffers offers,
+            PeerLinks links) {
         super(division, leader, member);
         this.machine = (GroupStateMachine) division.getStateMachine();
         this.offers = offers;
+        this.links = links;
     }
 
     @Override
@@ -63,13 +84,108 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
     @Override
     public CompletableFuture<LifeCycle.State> stopAsync() {
         machine.retention().remove(this);
+        endSteady("the appender stops");
         return super.stopAsync();
+    }
+
+    /** Returns the steady path unless it has ended. */
+    private @Nullable SteadyAppends active() {
+        SteadyAppends current = steady;
+        return current == null || current.hasEnded() ? null : current;
+    }
+
+    private boolean isSteady() {
+        return active() != null;
+    }
+
+    private void endSteady(String why) {
+        unsteadyUntil = Timestamp.currentTime().addTimeMs(ConsensusLimits.UNSTEADY.toMillis());
+        SteadyAppends current = steady;
+        if (current != null) {
+            current.end(why);
+        }
+    }
+
+    /** Ratis asks this first in each round of the appender's thread, so the path changes here. */
+    @Override
+    public boolean shouldSendAppendEntries() {
+        SteadyAppends current = steady;
+        if (current == null) {
+            beginSteady();
+        } else {
+            boolean drained = current.drain();
+            current.send();
+            if (drained) {
+                endSteady("it is drained");
+                steady = null;
+                // Entries whose answers were lost are sent again, because a heartbeat confirms none.
+                getFollower().computeNextIndex(next -> Math.min(next, has() + 1));
+                triggerHeartbeat();
+            }
+        }
+        return !isSteady() && super.shouldSendAppendEntries();
+    }
+
+    /** Begins the steady path if the member has confirmed all that it was sent. Older releases know no links. */
+    private void beginSteady() {
+        FollowerInfo member = getFollower();
+        long next = member.getNextIndex();
+        if (sent != null
+                || hasPendingDataRequests()
+                || has() + 1 != next
+                || member.getLastRpcResponseTime().compareTo(unsteadyUntil) <= 0
+                || getLeaderState().isFollowerBootstrapping(member)
+                || machine.figure(ReplicatedState::version) < KnownVersions.RELEASE_0_4) {
+            return;
+        }
+        Optional<PeerLinks.Pair> open = links.to(member.getPeer().getAddress());
+        TermIndex last = getPrevious(next);
+        if (open.isPresent() && last != null) {
+            SteadyAppends begun = new SteadyAppends(this, open.get(), last, callIds);
+            steady = begun;
+            resetHeartbeatTrigger();
+            begun.start();
+        }
+    }
+
+    @Override
+    public void notifyLogAppender() {
+        SteadyAppends active = active();
+        if (active == null) {
+            super.notifyLogAppender();
+        } else {
+            active.trySend();
+        }
+    }
+
+    @Override
+    public void triggerHeartbeat() {
+        SteadyAppends active = active();
+        if (active == null) {
+            super.triggerHeartbeat();
+        } else {
+            active.requestHeartbeat();
+        }
+    }
+
+    @Override
+    public long getCallId() {
+        return callIds.get();
+    }
+
+    @Override
+    public boolean onFollowerTerm(long term) {
+        endSteady("the member follows another leader");
+        return super.onFollowerTerm(term);
     }
 
     /** The files to send now; null for none. */
     @Override
     public @Nullable SnapshotInfo shouldInstallSnapshot() {
-        waits = false;
+        waits = steady != null;
+        if (waits) {
+            return null;
+        }
         if (super.shouldInstallSnapshot() == null) {
             sent = null;
             offer = null;
@@ -136,11 +252,11 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
     @Override
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
             throws RaftLogIOException {
-        if (waits && getHeartbeatWaitTimeMs() > 0) {
+        if (isSteady() || waits && getHeartbeatWaitTimeMs() > 0) {
             return null;
         }
         try {
-            return super.newAppendEntriesRequest(callId, heartbeat || waits);
+            return super.newAppendEntriesRequest(callIds.getAndIncrement(), heartbeat || waits);
         } catch (RaftLogIOException e) {
             machine.integrity().report(e);
             throw e;
@@ -153,6 +269,7 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
      */
     @Override
     protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
+        endSteady("the member has refused a request");
         long confirmed = getFollower().getMatchIndex();
         if (!lost.areShownBy(confirmed, replyNextIndex, System.nanoTime())) {
             return super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
@@ -169,7 +286,10 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
 
     @Override
     public long getWaitTimeMs() {
-        return waits ? Math.max(1, getHeartbeatWaitTimeMs()) : super.getWaitTimeMs();
+        if (isSteady()) {
+            return Long.MAX_VALUE;
+        }
+        return waits || steady != null ? Math.max(1, getHeartbeatWaitTimeMs()) : super.getWaitTimeMs();
     }
 
     @Override

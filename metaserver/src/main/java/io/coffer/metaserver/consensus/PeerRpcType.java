@@ -12,8 +12,8 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * The transport between peers: Ratis' own over gRPC, but for how a leader brings the others up, which {@link MemberAppender} does. Ratis makes
- * it by name and by reflection, hence public.
+ * The transport between peers: Ratis' own over gRPC, with {@link MemberAppender} on the leader's side and {@link PeerLinks} for steady traffic.
+ * Ratis makes it by name and by reflection, hence public.
  */
 public final class PeerRpcType implements RpcType {
     /** The class, as that is how Ratis finds it again. */
@@ -29,20 +29,24 @@ public final class PeerRpcType implements RpcType {
 
     private static final class Factory extends GrpcFactory {
         private final CheckpointOffers offers;
+        private final PeerLinks links;
 
         Factory(Parameters parameters) {
             super(parameters);
             this.offers = new CheckpointOffers(GrpcConfigKeys.TLS.conf(parameters));
+            this.links = parameters.getNonNull(PeerLinks.PARAMETER, PeerLinks.class);
         }
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
-            return super.newRaftServerRpc(DurableAppends.of(server));
+            RaftServer guarded = DurableAppends.of(server);
+            links.deliverTo(guarded::appendEntriesAsync);
+            return super.newRaftServerRpc(guarded);
         }
 
         @Override
         public LogAppender newLogAppender(RaftServer.Division division, LeaderState leader, FollowerInfo member) {
-            return new MemberAppender(division, leader, member, offers);
+            return new MemberAppender(division, leader, member, offers, links);
         }
     }
 }

@@ -65,6 +65,10 @@ public final class RaftNode implements Closeable {
 
     private final CheckpointReceiver receiver = new CheckpointReceiver(this::directoryOf, this::committed);
     private final RaftServer server;
+
+    /** Null if no group has other peers. */
+    private final @Nullable PeerLinks links;
+
     private final CountDownLatch closing = new CountDownLatch(1);
     private volatile @Nullable Reopening reopening;
 
@@ -98,10 +102,11 @@ public final class RaftNode implements Closeable {
         // them. So it
         // is shown the directory only when groups are added, peers included.
         RaftServerConfigKeys.setStorageDir(properties, List.of());
+        this.links = alone ? null : new PeerLinks(tls.map(RaftTls::config).orElse(null));
         this.server = RaftServer.newBuilder()
                 .setServerId(Peer.idOf(self))
                 .setProperties(properties)
-                .setParameters(parameters(tls))
+                .setParameters(links == null ? new Parameters() : parameters(tls, links))
                 .setStateMachineRegistry(machines::get)
                 .build();
         String real = this.directory
@@ -171,10 +176,12 @@ public final class RaftNode implements Closeable {
         }
     }
 
-    private Parameters parameters(Optional<ClusterTls> tls) {
+    private Parameters parameters(Optional<ClusterTls> tls, PeerLinks shared) {
         Parameters parameters = new Parameters();
+        shared.addTo(parameters);
         GrpcConfigKeys.Server.setServicesCustomizer(
-                parameters, (builder, types) -> builder.intercept(receiver).addService(receiver.offers()));
+                parameters,
+                (builder, types) -> shared.share(builder).intercept(receiver).addService(receiver.offers()));
         tls.ifPresent(own -> GrpcConfigKeys.TLS.setConf(parameters, RaftTls.config(own)));
         return parameters;
     }
@@ -549,6 +556,8 @@ public final class RaftNode implements Closeable {
         }
         closing.countDown();
         checkpoints.close();
-        server.close();
+        try (PeerLinks _ = links) {
+            server.close();
+        }
     }
 }

@@ -111,6 +111,8 @@ final class RatisProperties {
     }
 
     private static void bounds(RaftProperties properties) {
+        GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, ConsensusLimits.UNANSWERED_APPENDS);
+        RaftServerConfigKeys.Rpc.setRequestTimeout(properties, duration(ConsensusLimits.APPEND));
         RaftServerConfigKeys.Write.setElementLimit(properties, ConsensusLimits.PENDING_ENTRIES);
         RaftServerConfigKeys.Write.setByteLimit(properties, SizeInBytes.valueOf(ConsensusLimits.PENDING_BYTES));
         RaftServerConfigKeys.Log.setQueueElementLimit(properties, ConsensusLimits.PENDING_ENTRIES);

@@ -1,49 +1,53 @@
 package org.apache.ratis.util;
 
-import java.util.concurrent.Semaphore;
+import io.coffer.common.concurrent.NamedThreads;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs the cache eviction of a Raft log after each signal. It replaces Ratis' class of this name, whose {@code close} waits for the eviction while
- * the caller holds the lock that the eviction needs (decision 0038). Thread-safe.
+ * the caller holds the lock that the eviction needs (decision 0038). It has no thread while there are no signals. Thread-safe.
  */
 public final class AwaitToRun implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AwaitToRun.class);
+    private static final long IDLE_SECONDS = 1;
 
-    private final Semaphore signals = new Semaphore(0);
-    private final Thread thread;
+    private final Runnable eviction;
+    private final ThreadPoolExecutor thread;
 
     public AwaitToRun(Object name, Runnable eviction) {
-        thread = Thread.ofPlatform().daemon().name(name.toString()).unstarted(() -> serve(eviction));
-    }
-
-    private void serve(Runnable eviction) {
-        while (true) {
-            try {
-                signals.acquire();
-                signals.drainPermits();
-                eviction.run();
-            } catch (InterruptedException closed) {
-                return;
-            } catch (RuntimeException e) {
-                LOG.warn("the cache of a Raft log was not reduced", e);
-            }
-        }
+        this.eviction = eviction;
+        // One queued eviction covers all signals before it.
+        this.thread = new ThreadPoolExecutor(
+                0,
+                1,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(1),
+                new NamedThreads(name.toString()),
+                new ThreadPoolExecutor.DiscardPolicy());
     }
 
     public AwaitToRun start() {
-        thread.start();
         return this;
     }
 
     public void signal() {
-        signals.release();
+        thread.execute(() -> {
+            try {
+                eviction.run();
+            } catch (RuntimeException e) {
+                LOG.warn("the cache of a Raft log was not reduced", e);
+            }
+        });
     }
 
     /** Returns at once. An eviction that has begun finds an empty cache once it has the lock. */
     @Override
     public void close() {
-        thread.interrupt();
+        thread.shutdownNow();
     }
 }

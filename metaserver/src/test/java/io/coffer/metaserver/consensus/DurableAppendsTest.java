@@ -9,8 +9,11 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -35,6 +38,7 @@ import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.LifeCycle;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +52,10 @@ final class DurableAppendsTest {
     private final CompletableFuture<Void> disk = new CompletableFuture<>();
     private final CompletableFuture<Void> flushing = new CompletableFuture<>();
     private final CompletableFuture<Void> truncation = new CompletableFuture<>();
+
+    @AutoClose
+    private final PeerLinks links = new PeerLinks(null);
+
     private long term = 1;
     private long leaderCommit = -1;
 
@@ -170,6 +178,38 @@ final class DurableAppendsTest {
         }
     }
 
+    @Test
+    void entriesOfTwoConnectionsReachTheLogOneAfterTheOther() throws Exception {
+        disk.complete(null);
+        CompletableFuture<Void> slow = new CompletableFuture<>();
+        AtomicInteger begun = new AtomicInteger();
+        try (RaftServer server = follower()) {
+            server.start();
+            RaftServer guarded = DurableAppends.of((RaftServer) Proxy.newProxyInstance(
+                    RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, (_, method, arguments) -> {
+                        if (method.getName().equals("appendEntriesAsync") && begun.incrementAndGet() == 1) {
+                            slow.join();
+                        }
+                        return method.invoke(server, arguments);
+                    }));
+            Callable<Long> append =
+                    () -> guarded.appendEntriesAsync(entries(1).build()).join().getMatchIndex();
+            FutureTask<Long> first = new FutureTask<>(append);
+            FutureTask<Long> second = new FutureTask<>(append);
+            try {
+                Thread.ofPlatform().start(first);
+                await().until(() -> begun.get() == 1);
+                Thread waiting = Thread.ofPlatform().start(second);
+                await().until(() -> waiting.getState() == Thread.State.BLOCKED || begun.get() == 2);
+                assertThat(begun).hasValue(1);
+            } finally {
+                slow.complete(null);
+            }
+            assertThat(first.get(1, TimeUnit.MINUTES)).isOne();
+            assertThat(second.get(1, TimeUnit.MINUTES)).isOne();
+        }
+    }
+
     private InstallSnapshotRequestProto checkpoint(long index) throws Exception {
         InstallSnapshotRequestProto.Builder request = InstallSnapshotRequestProto.newBuilder()
                 .setServerRequest(request().getServerRequest())
@@ -213,11 +253,13 @@ final class DurableAppendsTest {
         RaftProperties properties = RatisProperties.of(RaftSettings.DEFAULTS, false);
         RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
         GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
+        Parameters parameters = new Parameters();
+        links.addTo(parameters);
         return RaftServer.newBuilder()
                 .setServerId(FOLLOWER)
                 .setGroup(RaftGroup.valueOf(group))
                 .setProperties(properties)
-                .setParameters(new Parameters())
+                .setParameters(parameters)
                 .setStateMachine(new BaseStateMachine() {
                     private final SimpleStateMachineStorage checkpoints = new SimpleStateMachineStorage();
 

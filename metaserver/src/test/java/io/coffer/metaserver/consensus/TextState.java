@@ -1,5 +1,6 @@
 package io.coffer.metaserver.consensus;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
@@ -210,7 +211,7 @@ final class TextState implements ReplicatedState {
 
     @Override
     public int version() {
-        return 1;
+        return KnownVersions.OWN.newest();
     }
 
     @Override
