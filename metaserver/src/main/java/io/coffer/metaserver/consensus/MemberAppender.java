@@ -41,7 +41,7 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
 
     private final GroupStateMachine machine;
     private final CheckpointOffers offers;
-    private final PeerLinks links;
+    private final RaftLinks links;
     private final LostEntries lost = new LostEntries();
     private final AtomicLong callIds = new AtomicLong();
 
@@ -68,7 +68,7 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
             LeaderState leader,
             FollowerInfo member,
             CheckpointOffers offers,
-            PeerLinks links) {
+            RaftLinks links) {
         super(division, leader, member);
         this.machine = (GroupStateMachine) division.getStateMachine();
         this.offers = offers;
@@ -138,7 +138,7 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
                 || machine.figure(ReplicatedState::version) < KnownVersions.RELEASE_0_4) {
             return;
         }
-        Optional<PeerLinks.Pair> open = links.to(member.getPeer().getAddress());
+        Optional<RaftLinks.Pair> open = links.to(member.getPeer().getAddress());
         TermIndex last = getPrevious(next);
         if (open.isPresent() && last != null) {
             SteadyAppends begun = new SteadyAppends(this, open.get(), last, callIds);

@@ -12,7 +12,7 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * The transport between peers: Ratis' own over gRPC, with {@link MemberAppender} on the leader's side and {@link PeerLinks} for steady traffic.
+ * The transport between peers: Ratis' own over gRPC, with {@link MemberAppender} on the leader's side and {@link RaftLinks} for steady traffic.
  * Ratis makes it by name and by reflection, hence public.
  */
 public final class PeerRpcType implements RpcType {
@@ -29,12 +29,12 @@ public final class PeerRpcType implements RpcType {
 
     private static final class Factory extends GrpcFactory {
         private final CheckpointOffers offers;
-        private final PeerLinks links;
+        private final RaftLinks links;
 
         Factory(Parameters parameters) {
             super(parameters);
             this.offers = new CheckpointOffers(GrpcConfigKeys.TLS.conf(parameters));
-            this.links = parameters.getNonNull(PeerLinks.PARAMETER, PeerLinks.class);
+            this.links = parameters.getNonNull(RaftLinks.PARAMETER, RaftLinks.class);
         }
 
         @Override

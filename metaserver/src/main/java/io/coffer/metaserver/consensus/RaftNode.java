@@ -67,7 +67,7 @@ public final class RaftNode implements Closeable {
     private final RaftServer server;
 
     /** Null if no group has other peers. */
-    private final @Nullable PeerLinks links;
+    private final @Nullable RaftLinks links;
 
     private final CountDownLatch closing = new CountDownLatch(1);
     private volatile @Nullable Reopening reopening;
@@ -102,7 +102,7 @@ public final class RaftNode implements Closeable {
         // them. So it
         // is shown the directory only when groups are added, peers included.
         RaftServerConfigKeys.setStorageDir(properties, List.of());
-        this.links = alone ? null : new PeerLinks(tls.map(RaftTls::config).orElse(null));
+        this.links = alone ? null : new RaftLinks(tls.map(RaftTls::config).orElse(null));
         this.server = RaftServer.newBuilder()
                 .setServerId(Peer.idOf(self))
                 .setProperties(properties)
@@ -176,7 +176,7 @@ public final class RaftNode implements Closeable {
         }
     }
 
-    private Parameters parameters(Optional<ClusterTls> tls, PeerLinks shared) {
+    private Parameters parameters(Optional<ClusterTls> tls, RaftLinks shared) {
         Parameters parameters = new Parameters();
         shared.addTo(parameters);
         GrpcConfigKeys.Server.setServicesCustomizer(
@@ -556,7 +556,7 @@ public final class RaftNode implements Closeable {
         }
         closing.countDown();
         checkpoints.close();
-        try (PeerLinks _ = links) {
+        try (RaftLinks _ = links) {
             server.close();
         }
     }

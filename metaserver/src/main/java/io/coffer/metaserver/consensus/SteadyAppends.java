@@ -39,7 +39,7 @@ final class SteadyAppends {
     private final FollowerInfo member;
     private final RaftLog log;
     private final Lock logLock;
-    private final PeerLinks.Pair links;
+    private final RaftLinks.Pair links;
     private final AtomicLong callIds;
     private final long periodNanos;
 
@@ -63,7 +63,7 @@ final class SteadyAppends {
      * @param last the last entry that the member has confirmed; none may be under way
      * @param callIds numbers all requests of the appender, because a read waits for the answer to a later one
      */
-    SteadyAppends(LogAppender appender, PeerLinks.Pair links, TermIndex last, AtomicLong callIds) {
+    SteadyAppends(LogAppender appender, RaftLinks.Pair links, TermIndex last, AtomicLong callIds) {
         this.appender = appender;
         this.leader = appender.getLeaderState();
         this.member = appender.getFollower();
@@ -197,7 +197,7 @@ final class SteadyAppends {
 
     /** Ratis refuses to make the request if the term has changed, so entries that were read before are this leader's. */
     private Sent request(
-            PeerLink link, Deque<Sent> unanswered, List<LogEntryProto> read, @Nullable TermIndex previous) {
+            RaftLink link, Deque<Sent> unanswered, List<LogEntryProto> read, @Nullable TermIndex previous) {
         long id = callIds.getAndIncrement();
         AppendEntriesRequestProto request = leader.newAppendEntriesRequestProto(member, read, previous, id);
         if (!appender.isRunning()) {

@@ -54,7 +54,7 @@ final class DurableAppendsTest {
     private final CompletableFuture<Void> truncation = new CompletableFuture<>();
 
     @AutoClose
-    private final PeerLinks links = new PeerLinks(null);
+    private final RaftLinks links = new RaftLinks(null);
 
     private long term = 1;
     private long leaderCommit = -1;

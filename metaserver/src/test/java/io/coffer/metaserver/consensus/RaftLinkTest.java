@@ -34,12 +34,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A link to a Raft port on the loopback. Its members answer a request with its term, and those of the group "hanging" wait for a disk. */
-final class PeerLinkTest {
+final class RaftLinkTest {
     private final TestAuthority cluster = new TestAuthority();
     private final EventLoopGroup loops = NettyUtils.newEventLoopGroup("caller", 1, true);
     private final CompletableFuture<Void> disk = new CompletableFuture<>();
     private final List<Long> begun = new CopyOnWriteArrayList<>();
-    private @Nullable PeerLinks links;
+    private @Nullable RaftLinks links;
     private @Nullable Server server;
 
     @AfterEach
@@ -57,7 +57,7 @@ final class PeerLinkTest {
     }
 
     private void serve(@Nullable GrpcTlsConfig tls) throws IOException {
-        links = new PeerLinks(tls);
+        links = new RaftLinks(tls);
         links.deliverTo(request -> {
             begun.add(request.getLeaderTerm());
             switch (request.getServerRequest().getRaftGroupId().getId().toStringUtf8()) {
@@ -77,14 +77,14 @@ final class PeerLinkTest {
     }
 
     /** Returns a link that is open or has ended. */
-    private PeerLink connect(@Nullable GrpcTlsConfig tls) {
-        PeerLink link = new PeerLink("127.0.0.1:" + server.getPort(), loops.next());
+    private RaftLink connect(@Nullable GrpcTlsConfig tls) {
+        RaftLink link = new RaftLink("127.0.0.1:" + server.getPort(), loops.next());
         link.connect(tls == null ? null : GrpcUtil.buildSslContextForClient(tls));
         await().atMost(PATIENCE).pollInterval(Duration.ofMillis(5)).until(() -> link.isOpen() || link.hasEnded());
         return link;
     }
 
-    private static CompletableFuture<Optional<Long>> append(PeerLink link, String group, long term) {
+    private static CompletableFuture<Optional<Long>> append(RaftLink link, String group, long term) {
         AppendEntriesRequestProto.Builder request =
                 AppendEntriesRequestProto.newBuilder().setLeaderTerm(term);
         request.getServerRequestBuilder().getRaftGroupIdBuilder().setId(ByteString.copyFromUtf8(group));
@@ -123,7 +123,7 @@ final class PeerLinkTest {
     @Test
     void aGroupThatHangsKeepsItsOrderAndHoldsUpNoOther() throws IOException {
         serve(null);
-        PeerLink link = connect(null);
+        RaftLink link = connect(null);
         CompletableFuture<Optional<Long>> first = append(link, "hanging", 1);
         CompletableFuture<Optional<Long>> second = append(link, "hanging", 2);
 
@@ -138,7 +138,7 @@ final class PeerLinkTest {
     @Test
     void aBrokenConnectionFailsEveryUnansweredRequest() throws IOException {
         serve(null);
-        PeerLink link = connect(null);
+        RaftLink link = connect(null);
         CompletableFuture<Optional<Long>> waiting = append(link, "hanging", 1);
         assertThat(append(link, "other", 2).join()).contains(2L);
 

@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The calling end of a link: one connection that carries the appends of all groups to a peer. It is not opened again. Thread-safe. */
-final class PeerLink extends SimpleChannelInboundHandler<ByteBuf> {
-    private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
+final class RaftLink extends SimpleChannelInboundHandler<ByteBuf> {
+    private static final Logger LOG = LoggerFactory.getLogger(RaftLink.class);
 
     private final String address;
     private final EventLoop loop;
@@ -47,7 +47,7 @@ final class PeerLink extends SimpleChannelInboundHandler<ByteBuf> {
     /** Set when the link has ended: the time from which another one may be tried. */
     private volatile @Nullable Timestamp retry;
 
-    PeerLink(String address, EventLoop loop) {
+    RaftLink(String address, EventLoop loop) {
         this.address = address;
         this.loop = loop;
     }

@@ -20,9 +20,9 @@ import org.apache.ratis.util.NettyUtils;
 import org.jspecify.annotations.Nullable;
 
 /** A server's links to and from its peers, and the one event loop that serves them and the Raft port (decision 0066). Thread-safe. */
-final class PeerLinks implements Closeable {
+final class RaftLinks implements Closeable {
     /** The key in Ratis' parameters. */
-    static final String PARAMETER = PeerLinks.class.getName();
+    static final String PARAMETER = RaftLinks.class.getName();
 
     static {
         // Ratis' gRPC clients are left with votes, checkpoints and members that catch up. Its own setting for their
@@ -37,22 +37,22 @@ final class PeerLinks implements Closeable {
     private final @Nullable SslContext calling;
 
     // By the peer's address. Heartbeats have their own connection, so that they never wait behind entries.
-    private final Map<String, PeerLink> forEntries = new ConcurrentHashMap<>();
-    private final Map<String, PeerLink> forHeartbeats = new ConcurrentHashMap<>();
+    private final Map<String, RaftLink> forEntries = new ConcurrentHashMap<>();
+    private final Map<String, RaftLink> forHeartbeats = new ConcurrentHashMap<>();
 
     private volatile LinkService.@Nullable Follower follower;
 
     /** The two links to one peer, and their event loop. */
-    record Pair(PeerLink entries, PeerLink heartbeats, EventLoop loop) {}
+    record Pair(RaftLink entries, RaftLink heartbeats, EventLoop loop) {}
 
-    PeerLinks(@Nullable GrpcTlsConfig tls) {
+    RaftLinks(@Nullable GrpcTlsConfig tls) {
         this.accepting = tls == null ? null : GrpcUtil.buildSslContextForServer(tls);
         this.calling = tls == null ? null : GrpcUtil.buildSslContextForClient(tls);
     }
 
     /** Hands this to {@link PeerRpcType}. */
     void addTo(Parameters parameters) {
-        parameters.put(PARAMETER, this, PeerLinks.class);
+        parameters.put(PARAMETER, this, RaftLinks.class);
     }
 
     /** Call it before the port opens. */
@@ -77,19 +77,19 @@ final class PeerLinks implements Closeable {
 
     /** Returns the links to a peer if both are open, and begins to open them otherwise. Never waits. */
     Optional<Pair> to(String address) {
-        PeerLink entries = link(forEntries, address);
-        PeerLink heartbeats = link(forHeartbeats, address);
+        RaftLink entries = link(forEntries, address);
+        RaftLink heartbeats = link(forHeartbeats, address);
         return entries.isOpen() && heartbeats.isOpen()
                 ? Optional.of(new Pair(entries, heartbeats, loop))
                 : Optional.empty();
     }
 
-    private PeerLink link(Map<String, PeerLink> links, String address) {
+    private RaftLink link(Map<String, RaftLink> links, String address) {
         return links.compute(address, (_, known) -> {
             if (known != null && !known.mayBeReplaced()) {
                 return known;
             }
-            PeerLink link = new PeerLink(address, loop);
+            RaftLink link = new RaftLink(address, loop);
             threads.execute(() -> link.connect(calling));
             return link;
         });
