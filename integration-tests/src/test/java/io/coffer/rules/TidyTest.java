@@ -65,8 +65,8 @@ final class TidyTest {
 
     private static final String OPERATIONS = "gateway/src/main/java/io/coffer/gateway/api/s3/operation/";
 
-    /** The only sources outside our packages: decisions 0038 and 0066. */
-    private static final String REPLACED_LIBRARY_CLASSES = "/java/org/apache/ratis/util/";
+    /** The only sources outside our packages: decisions 0003, 0038 and 0066. */
+    private static final String REPLACED_LIBRARY_CLASSES = "/java/org/apache/ratis/";
 
     private final Checkout checkout = Checkout.here();
 
@@ -88,8 +88,8 @@ final class TidyTest {
 
     @Test
     void everyPackageSaysItsJob() throws IOException {
-        assertThat(checkout.files(name -> name.contains(REPLACED_LIBRARY_CLASSES)))
-                .hasSize(4);
+        assertThat(checkout.files(name -> name.contains(REPLACED_LIBRARY_CLASSES) && name.contains("/main/")))
+                .hasSize(5);
         PackageTable table = PackageTable.of(checkout);
         assertThat(checkout.mainSources().stream()
                         .filter(source -> !checkout.name(source).contains(REPLACED_LIBRARY_CLASSES))

@@ -71,6 +71,7 @@ public final class ConsensusGroup implements Proposer {
     private final long kept;
     private final GroupCopies copies;
     private final LogWatch logWatch;
+    private final LeadershipCheck leadership;
     private final LongAdder received = new LongAdder();
     private final ReadBarrier barrier = new ReadBarrier(this::checkLeadership);
 
@@ -101,6 +102,8 @@ public final class ConsensusGroup implements Proposer {
         this.alone = alone;
         this.kept = kept;
         this.copies = copies;
+        this.leadership =
+                new LeadershipCheck(division, () -> request(OrderedAsync.DUMMY, RaftClientRequest.readRequestType()));
         RaftLog log = division.getRaftLog();
         this.logWatch = new LogWatch(LogLock.of(log), () -> lastEntry(log), log::getFlushIndex);
         copies.opened(division.getRaftLog(), machine.retention(), machine.integrity());
@@ -285,20 +288,10 @@ public final class ConsensusGroup implements Proposer {
                 machine.failure().orElse(null));
     }
 
-    /** By lease or by a round of heartbeats; on a follower by asking the leader. */
     private CompletableFuture<Void> checkLeadership() {
-        try {
-            return requests.submitClientRequestAsync(request(OrderedAsync.DUMMY, RaftClientRequest.readRequestType()))
-                    .handle((reply, failure) -> {
-                        Throwable why = failure != null ? unwrap(failure) : reply.getException();
-                        if (why != null) {
-                            throw new CompletionException(unavailable("can't confirm its leader", why));
-                        }
-                        return null;
-                    });
-        } catch (IOException | RuntimeException e) {
-            return CompletableFuture.failedFuture(unavailable("answers no reads on this server", e));
-        }
+        return leadership.begin().exceptionally(why -> {
+            throw new CompletionException(unavailable("can't confirm its leader", unwrap(why)));
+        });
     }
 
     /** Answers on the caller's thread from the locally applied state. Call it when {@link #readable} has completed. */

@@ -106,7 +106,7 @@ final class SteadyAppends {
         return !unanswered.isEmpty() && isLongAgo(unanswered.getFirst().time());
     }
 
-    /** The appender's thread sends it, because Ratis notes the next call id only after this request. */
+    /** The appender's thread sends it. */
     void requestHeartbeat() {
         heartbeatDue.set(true);
         wakeAppender();
