@@ -15,11 +15,9 @@ import org.junit.jupiter.api.Test;
 /** Repeated background work is a job of the scheduler, unless its class is named here. */
 final class BackgroundThreadsTest {
     @Test
-    void onlyTheseClassesUseAPeriodicTimer() {
+    void noClassUsesAPeriodicTimer() {
         assertThat(classesWith(use -> use.getName().matches("schedule(AtFixedRate|WithFixedDelay)")))
-                .containsExactlyInAnyOrder(
-                        "GroupMembers", // Each of them checks the deadlines of its calls or images.
-                        "LocalImages");
+                .isEmpty();
     }
 
     /** A loop cannot be seen in the dependencies, but its two ingredients can. */
