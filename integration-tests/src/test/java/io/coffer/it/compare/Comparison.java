@@ -20,7 +20,11 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "integration-tests/compare",
-        description = "Compare Coffer with MinIO, and print the result as Markdown.",
+        description = {
+            "Compare Coffer with MinIO, and print the result as Markdown.",
+            "It needs Linux and root. With the defaults it takes over an hour, and 35 GB in /var/tmp or $TMPDIR.",
+            "docs/operate/measure.md explains the rows, and has a shorter run."
+        },
         sortOptions = false,
         showDefaultValues = true,
         usageHelpWidth = 120)
@@ -38,6 +42,7 @@ public final class Comparison implements Callable<Integer> {
 
     @Option(
             names = "--stores",
+            showDefaultValue = CommandLine.Help.Visibility.NEVER,
             paramLabel = "LIST",
             description = "The columns: coffer, coffer-tls, minio, minio-tls, or the path of another built checkout of"
                     + " Coffer. By default the first four, or coffer,minio with --single.")
@@ -45,21 +50,22 @@ public final class Comparison implements Callable<Integer> {
 
     @Option(
             names = "--rows",
+            showDefaultValue = CommandLine.Help.Visibility.NEVER,
             paramLabel = "LIST",
             description = {
                 "The rows, in their order. Those of get, put and delete take any size and number of connections.",
-                "For clusters: " + CLUSTER_ROWS,
-                "With --single: " + SINGLE_ROWS
+                "Default for clusters: " + CLUSTER_ROWS,
+                "Default with --single: " + SINGLE_ROWS
             })
     private Optional<String> rows = Optional.empty();
 
-    @Option(names = "--rounds", paramLabel = "N", description = "The turns of each store.")
+    @Option(names = "--rounds", paramLabel = "N", description = "How often each store is started and measured.")
     private int rounds = 3;
 
     @Option(names = "--window", paramLabel = "SECONDS", description = "The length of a timed row.")
     private int window = 20;
 
-    @Option(names = "--warm-up", paramLabel = "SECONDS", description = "Unmeasured load for Coffer in each turn.")
+    @Option(names = "--warm-up", paramLabel = "SECONDS", description = "Unmeasured load after each start of Coffer.")
     private int warmUp = 120;
 
     @Option(names = "--scale", paramLabel = "FACTOR", description = "Multiplies the amounts of data.")
