@@ -34,7 +34,6 @@ import software.amazon.awssdk.services.iam.IamClient;
 /** Signing in with keys and passwords, at a store whose sessions are short. */
 @OwnStore
 @Tag(Suite.CONSOLE)
-@Tag(Suite.CI)
 final class SignInIT {
     /** Chromium behaves like this where site data are blocked. */
     private static final String BLOCK_STORAGE = """
@@ -63,6 +62,7 @@ final class SignInIT {
     }
 
     @Test
+    @Tag(Suite.CI)
     void onlyTheListedAddressesReadTheMetrics() throws Exception {
         assertThat(statusOfMetrics("127.0.0.1")).isEqualTo(403);
         assertThat(statusOfMetrics("127.0.0.2")).isEqualTo(200);
@@ -81,6 +81,7 @@ final class SignInIT {
     }
 
     @Test
+    @Tag(Suite.CI)
     void aNewcomerSignsInWithTheRootKeySetsAPasswordAndUsesIt() {
         assertThat(store.output()).contains("console: " + store.admin() + "/");
         try (Console console = CHROMIUM.open(store.admin()).go("/buckets")) {
@@ -159,6 +160,7 @@ final class SignInIT {
     }
 
     @Test
+    @Tag(Suite.CI)
     void theCookieOfAnotherPersonSignsNoVisitorIn() {
         createUser("eve", false);
         try (Console console = CHROMIUM.open(store.admin())) {
@@ -224,6 +226,7 @@ final class SignInIT {
     }
 
     @Test
+    @Tag(Suite.CI)
     void theAnswerOfAProviderCountsOnlyInTheTabThatAskedForIt() {
         try (Console console = CHROMIUM.open(store.admin())) {
             console.page().navigate(store.admin() + "/?code=other&state=other");

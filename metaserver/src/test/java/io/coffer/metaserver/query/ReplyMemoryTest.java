@@ -7,6 +7,7 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.common.metadata.reclaim.ReleasedReply;
+import io.coffer.common.suite.Suite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -16,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReplyMemoryTest {
@@ -24,7 +26,7 @@ class ReplyMemoryTest {
     private static final Reply NEW = new ReleasedReply(2, true);
 
     private static final int READERS = 3;
-    private static final int CHANGES = 50_000;
+    private static final int CHANGES = Suite.share(50_000);
 
     private final ReplyMemory memory = new ReplyMemory();
 
@@ -98,6 +100,8 @@ class ReplyMemoryTest {
 
     /** Rows are a number that a writer raises; the largest seen by anyone is what everyone must see from then on. */
     @Test
+    @Tag(Suite.CLUSTER)
+    @Tag(Suite.QUICK)
     void nobodySeesAnOldReplyAfterSomebodySawTheNewRows() throws Exception {
         AtomicLong row = new AtomicLong();
         AtomicLong seen = new AtomicLong();

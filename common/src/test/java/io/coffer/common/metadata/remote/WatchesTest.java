@@ -12,6 +12,7 @@ import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.cluster.TimeReply;
 import io.coffer.common.metadata.wire.MapUpdates;
 import io.coffer.common.metadata.wire.RpcCodec;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.ManualTime;
 import io.coffer.common.time.WallClock;
@@ -40,10 +41,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The heartbeats and watches of a client, against a metaserver that does as each test says. */
+@Tag(Suite.CLUSTER)
 @Timeout(60)
 final class WatchesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
@@ -126,6 +129,7 @@ final class WatchesTest {
     }
 
     @Test
+    @Tag(Suite.QUICK)
     void theMetadataCountAsCalmOnlyWhileAllChangesAreAnnounced() throws Exception {
         assertThat(calmAfterAnHour(Changes.Kind.DATA)).isZero();
         StreamObserver<Changed> stream = changeStreams.take();

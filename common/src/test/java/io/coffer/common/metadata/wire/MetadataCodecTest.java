@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Suite.UPGRADE)
 @Tag(Suite.CI)
 class MetadataCodecTest {
-    private static final int ROUNDS = 200;
+    private static final int ROUNDS = Suite.share(200);
 
     private final long seed = Seeds.one();
     private final RandomRecords records = new RandomRecords(new SplittableRandom(seed));
