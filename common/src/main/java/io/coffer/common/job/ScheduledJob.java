@@ -1,15 +1,13 @@
 package io.coffer.common.job;
 
+import io.coffer.common.concurrent.Alarm;
+import io.coffer.common.concurrent.ElasticPool;
 import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.concurrent.Signal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,27 +20,19 @@ import org.slf4j.LoggerFactory;
 final class ScheduledJob {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledJob.class);
 
-    /** The timer is not set again for less. */
-    private static final Duration PRECISION = Duration.ofMillis(5);
-
-    private static final ScheduledThreadPoolExecutor TIMER =
-            new ScheduledThreadPoolExecutor(1, new NamedThreads("job-timer"));
-    private static final Executor THREADS = new ThreadPoolExecutor(
-            0, Integer.MAX_VALUE, 3, TimeUnit.SECONDS, new SynchronousQueue<>(), new NamedThreads("job"));
-
-    static {
-        TIMER.setRemoveOnCancelPolicy(true);
-    }
+    private static final Executor THREADS =
+            new ElasticPool(new NamedThreads("job"), ElasticPool.UNBOUNDED, 0, Duration.ofSeconds(3));
 
     final JobRunner runner;
 
+    private final Alarm alarm = new Alarm(this::getUp);
+
     // Guarded by this.
     private final List<Signal.Listening> listening = new ArrayList<>();
-    private @Nullable ScheduledFuture<?> alarm;
     private @Nullable Thread thread;
 
-    /** From the request for a thread until its return. */
-    private boolean awake;
+    /** Before the start, and from the request for a thread until its return. */
+    private boolean awake = true;
 
     /** Whether a signal was raised since the current step began. */
     private boolean woken;
@@ -59,32 +49,22 @@ final class ScheduledJob {
         if (runner.job.activity != null) {
             listening.add(runner.job.activity.listen(this::endDormancy));
         }
-        sleep(runner.untilDue());
+        end(runner.untilDue());
     }
 
     /** Brings the next call forward if a change has ended the job's dormancy. */
     synchronized void endDormancy() {
         changed = true;
-        if (!awake && alarm != null) {
-            Duration left = runner.untilDue();
-            if (left.toNanos() < alarm.getDelay(TimeUnit.NANOSECONDS) - PRECISION.toNanos()) {
-                sleep(left);
-            }
+        if (!awake) {
+            alarm.within(runner.untilDue());
         }
     }
 
     private synchronized void wake() {
         woken = true;
         if (!awake && runner.isBetweenPasses()) {
-            sleep(Duration.ZERO);
+            alarm.within(Duration.ZERO);
         }
-    }
-
-    private synchronized void sleep(Duration delay) {
-        if (alarm != null) {
-            alarm.cancel(false);
-        }
-        alarm = runner.isStopping() ? null : TIMER.schedule(this::getUp, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private synchronized void getUp() {
@@ -96,7 +76,7 @@ final class ScheduledJob {
             awake = true;
         } catch (OutOfMemoryError e) {
             LOG.warn("job {} waits, because no thread can be started: {}", label(), e.getMessage());
-            sleep(JobRunner.FIRST_RETRY);
+            alarm.within(JobRunner.FIRST_RETRY);
         }
     }
 
@@ -132,7 +112,7 @@ final class ScheduledJob {
     private synchronized void end(Duration delay) {
         thread = null;
         awake = false;
-        sleep(woken && runner.isBetweenPasses() ? Duration.ZERO : delay);
+        alarm.within(woken && runner.isBetweenPasses() ? Duration.ZERO : delay);
         if (changed) {
             endDormancy();
         }
@@ -143,7 +123,7 @@ final class ScheduledJob {
     synchronized void stop() {
         runner.stop();
         listening.forEach(Signal.Listening::close);
-        sleep(Duration.ZERO);
+        alarm.close();
         if (thread != null && runner.job.interruptible) {
             thread.interrupt();
         }
