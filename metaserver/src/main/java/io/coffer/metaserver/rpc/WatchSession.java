@@ -80,13 +80,14 @@ final class WatchSession implements Runnable {
 
     /** False if nobody listens any more. */
     private boolean serve() throws InterruptedException {
-        while (true) {
+        // The first message shows the watcher that its connection works, so it never waits long.
+        for (Duration pause = RpcLimits.STILL_THERE; ; pause = keepAlive) {
             Optional<ConsensusGroup> group =
                     systemGroup.get().filter(member -> member.leader().isPresent() && !member.isOutsider());
             if (group.isEmpty()) {
                 return refer();
             }
-            MapFeed.Next next = feed.after(sent, keepAlive);
+            MapFeed.Next next = feed.after(sent, pause);
             if (next instanceof MapFeed.Next.End) {
                 return true;
             }

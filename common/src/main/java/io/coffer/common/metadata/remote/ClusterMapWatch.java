@@ -35,6 +35,9 @@ public final class ClusterMapWatch implements Closeable {
     private final Thread thread = Thread.ofVirtual().name("cluster-map-watch").unstarted(this::run);
     private volatile ClusterMap map = ClusterMap.EMPTY;
 
+    /** Whether a server has answered on the current stream. */
+    private volatile boolean connected;
+
     // Guarded by the lock.
     private @Nullable MapStream followed;
     private long leadersRevision = UNCHECKED;
@@ -93,6 +96,11 @@ public final class ClusterMapWatch implements Closeable {
         }
     }
 
+    /** Whether this client's own connection to a metaserver works, as far as the stream of the map shows. */
+    boolean isConnected() {
+        return connected;
+    }
+
     /** Returns whether heartbeats check the new stream. */
     private boolean begin(MapStream next) {
         lock.lock();
@@ -143,11 +151,14 @@ public final class ClusterMapWatch implements Closeable {
             MapUpdates updates = new MapUpdates();
             while (true) {
                 Optional<MapUpdate> update = stream.next(
-                        checked ? MetadataClientLimits.CHECKED_WATCH_SILENCE : MetadataClientLimits.WATCH_SILENCE);
+                        checked && connected
+                                ? MetadataClientLimits.CHECKED_WATCH_SILENCE
+                                : MetadataClientLimits.WATCH_SILENCE);
                 if (update.isEmpty()) {
                     break;
                 }
                 endpoint.heard(connection);
+                connected = true;
                 Optional<ClusterMapDelta> delta = updates.add(update.get());
                 if (delta.isPresent()) {
                     apply(gather(delta.get(), updates, stream));
@@ -164,6 +175,7 @@ public final class ClusterMapWatch implements Closeable {
                     e);
             askFrom = 0;
         } finally {
+            connected = false;
             stream.cancel();
         }
     }

@@ -11,15 +11,19 @@ import java.io.Closeable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +41,9 @@ public final class HeartbeatSender implements Closeable {
 
     /** Guarded by this. */
     private boolean carried;
+
+    /** The last heartbeat that was made for the carrier. Used by the carrier's thread. */
+    private @Nullable Future<Heartbeat> making;
 
     private HeartbeatSender(
             RemoteMetadataClient client,
@@ -125,18 +132,26 @@ public final class HeartbeatSender implements Closeable {
         }
     }
 
-    /** A role that cannot make its heartbeat is left to itself. */
-    private Map<HeartbeatSender, Heartbeat> collect() {
+    /** A role that cannot make its heartbeat in time, or cannot reach a metaserver, is left to itself. So its state is that of no other role. */
+    private Map<HeartbeatSender, Heartbeat> collect() throws InterruptedException {
         passengers.removeIf(other -> !other.thread.isAlive());
         Map<HeartbeatSender, Heartbeat> made = new HashMap<>();
         for (HeartbeatSender other : passengers) {
-            try {
-                made.put(other, other.make());
-            } catch (RuntimeException e) {
-                other.setCarried(false);
-            }
+            other.makeForCarrier().ifPresentOrElse(one -> made.put(other, one), () -> other.setCarried(false));
         }
         return made;
+    }
+
+    private Optional<Heartbeat> makeForCarrier() throws InterruptedException {
+        if (!client.watch().isConnected() || (making != null && !making.isDone())) {
+            return Optional.empty();
+        }
+        making = CompletableFuture.supplyAsync(this::make, Thread::startVirtualThread);
+        try {
+            return Optional.of(making.get(MetadataClientLimits.PASSENGER_PATIENCE.toNanos(), TimeUnit.NANOSECONDS));
+        } catch (ExecutionException | TimeoutException e) {
+            return Optional.empty();
+        }
     }
 
     private Heartbeat make() {

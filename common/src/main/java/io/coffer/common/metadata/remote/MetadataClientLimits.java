@@ -32,7 +32,7 @@ final class MetadataClientLimits {
     /** A watch that is silent for this long moves to another server; servers send a keep-alive every second. */
     static final Duration WATCH_SILENCE = Duration.ofSeconds(4);
 
-    /** The same for a watch that heartbeats check, to which servers send a keep-alive three times in this period. */
+    /** The same for a watch that heartbeats check, after its first message. Servers send it a keep-alive three times in this period. */
     static final Duration CHECKED_WATCH_SILENCE = Duration.ofMinutes(1);
 
     /** The least time between two attempts to watch the changes at one server. */
@@ -40,6 +40,9 @@ final class MetadataClientLimits {
 
     /** Messages of a watch that wait to be taken. */
     static final int WATCH_WINDOW = 8;
+
+    /** How long a heartbeat waits for one that it should carry. */
+    static final Duration PASSENGER_PATIENCE = Duration.ofMillis(250);
 
     /** The interval between two heartbeats. */
     static final Duration HEARTBEAT_PERIOD = Duration.ofSeconds(1);

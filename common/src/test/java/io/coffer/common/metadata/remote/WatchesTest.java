@@ -3,6 +3,7 @@ package io.coffer.common.metadata.remote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.ClusterMapDelta;
 import io.coffer.common.cluster.Node;
@@ -37,6 +38,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
@@ -170,6 +172,40 @@ final class WatchesTest {
                 awaitHeartbeatsInARow(METASERVER, 2);
             }
             awaitHeartbeatsInARow(GATEWAY, 2);
+            assertThat(heartbeats.take().getCarriedList()).isEmpty();
+        }
+    }
+
+    @Test
+    @Tag(Suite.CLUSTER)
+    void aRoleThatHangsHoldsUpNoHeartbeatOfItsCarrier() throws Exception {
+        CompletableFuture<List<DiskStatus>> disks = new CompletableFuture<>();
+        try (HeartbeatSender hanging = HeartbeatSender.start(
+                        client, GATEWAY, disks::join, new ClusterClock(WallClock.SYSTEM), _ -> {});
+                HeartbeatSender carrier = beat(METASERVER)) {
+            carrier.carry(hanging);
+            awaitHeartbeatsInARow(METASERVER, 2);
+            assertThat(heartbeats.take().getCarriedList()).isEmpty();
+        } finally {
+            disks.complete(List.of());
+        }
+    }
+
+    @Test
+    @Tag(Suite.CLUSTER)
+    void aRoleThatReachesNoMetaserverIsNotCarried() throws Exception {
+        try (RemoteMetadataClient cutOff = new RemoteMetadataClient(
+                        _ -> {
+                            throw new IllegalStateException("the certificate has expired");
+                        },
+                        List.of(address()),
+                        RemoteMetadataClient.Settings.DEFAULT,
+                        System::nanoTime);
+                HeartbeatSender lost =
+                        HeartbeatSender.start(cutOff, GATEWAY, List::of, new ClusterClock(WallClock.SYSTEM), _ -> {});
+                HeartbeatSender carrier = beat(METASERVER)) {
+            carrier.carry(lost);
+            awaitHeartbeatsInARow(METASERVER, 1);
             assertThat(heartbeats.take().getCarriedList()).isEmpty();
         }
     }
