@@ -42,7 +42,7 @@ public final class Job {
     IntSupplier restFactor = () -> 0;
     final List<Signal> wakers = new ArrayList<>();
     boolean interruptible = true;
-    Supplier<Dormancy.Cause> cause = Dormancy.NONE::cause;
+    Dormancy.Cause cause = Dormancy.NONE.cause();
     Supplier<Duration> longestSleep = () -> Dormancy.LONGEST;
 
     /** The activity in this process that the job watches. */
@@ -199,13 +199,7 @@ public final class Job {
      */
     @CanIgnoreReturnValue
     public Job watching(Changes.Kind kind) {
-        return watching(() -> kind);
-    }
-
-    /** The same with a kind that is chosen after each pass. */
-    @CanIgnoreReturnValue
-    public Job watching(Supplier<Changes.Kind> kind) {
-        cause = () -> Dormancy.Cause.of(kind.get());
+        cause = Dormancy.Cause.of(kind);
         return this;
     }
 
@@ -213,7 +207,7 @@ public final class Job {
     @CanIgnoreReturnValue
     public Job watching(Activity source) {
         activity = source;
-        cause = () -> Dormancy.Cause.of(source);
+        cause = Dormancy.Cause.of(source);
         return this;
     }
 

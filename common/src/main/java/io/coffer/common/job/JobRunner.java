@@ -162,7 +162,7 @@ final class JobRunner {
             failuresInARow = 0;
         }
         if (done) {
-            dormancy = owner ? new Dormancy(job.cause.get(), job.longestSleep.get()) : Dormancy.STANDBY;
+            dormancy = owner ? new Dormancy(job.cause, job.longestSleep.get()) : Dormancy.STANDBY;
         }
         Duration forRate = Duration.ofSeconds(job.units.getAsLong() - unitsBefore)
                 .dividedBy(job.unitsPerSecond)

@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.usage;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.concurrent.Activity;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
@@ -13,6 +14,7 @@ import io.coffer.common.metadata.usage.UsageCommand;
 import io.coffer.common.metadata.usage.UsageName;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.time.Ticker;
 import io.coffer.gateway.access.meter.Meter;
 import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.core.error.RequestException;
@@ -65,6 +67,8 @@ public final class TrafficRecorder implements Meter.Source, Measured {
     /** It may have been committed, so it is repeated unchanged under its sequence number until it is acknowledged. */
     private volatile List<TrafficEntry> batch = List.of();
 
+    private final Activity newCounts = new Activity(Ticker.SYSTEM);
+
     private long sequence;
     private volatile boolean backlogged;
 
@@ -115,13 +119,16 @@ public final class TrafficRecorder implements Meter.Source, Measured {
                 while (counters == null || hour != countedHour || counters.getAndAdd(counter, amount) < 0) {
                     counters = counts.computeIfAbsent(new Slot(payer, name, hour), _ -> new AtomicLongArray(COUNTERS));
                     countedHour = hour;
+                    newCounts.note();
                 }
             }
         };
     }
 
     public Job job() {
-        return Job.every(JobKind.USAGE_TRAFFIC, INTERVAL, this::deliver);
+        return Job.every(JobKind.USAGE_TRAFFIC, INTERVAL, this::deliver)
+                .watching(newCounts)
+                .awakeWhile(() -> !counts.isEmpty());
     }
 
     /** Stores everything that was counted before the call. Counts from before cluster version 6 are dropped. */

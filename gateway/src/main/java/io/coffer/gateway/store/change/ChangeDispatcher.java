@@ -128,8 +128,7 @@ public final class ChangeDispatcher {
         ConsumerJob job = new ConsumerJob(kind, consumers, share, self.value().getLeastSignificantBits());
         jobs.add(job);
         Scheduler.Running started = scheduler.start(Job.every(kind, () -> hasSubscriptions() ? BUSY : IDLE, job::pass)
-                // A subscription begins with a change of its bucket's settings.
-                .watching(() -> hasSubscriptions() ? Changes.Kind.DATA : Changes.Kind.SETTINGS)
+                .watching(Changes.Kind.DATA)
                 .awakeWhile(this::hasSubscriptions, IDLE)
                 .firstAfter(BUSY)
                 .wokenBy(job.signal)
