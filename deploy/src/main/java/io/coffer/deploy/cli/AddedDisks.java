@@ -18,6 +18,9 @@ final class AddedDisks {
     /** The time between two calls of {@link #look}. */
     static final Duration PERIOD = Duration.ofSeconds(1);
 
+    /** The same in {@link #follow}, whose thread wakes for nothing else. */
+    private static final Duration FOLLOW_EVERY = Duration.ofSeconds(3);
+
     private static final Logger LOG = LoggerFactory.getLogger(AddedDisks.class);
 
     /** Reads the directories from the configuration as it is now. */
@@ -49,13 +52,11 @@ final class AddedDisks {
         this.source = source;
     }
 
-    /** Looks after each change of the file, until the thread is interrupted. The thread must have no other duty, because the file's disk may hang. */
+    /** Looks now and then, until the thread is interrupted. */
     void follow(Target target) throws InterruptedException {
         while (true) {
-            Thread.sleep(PERIOD);
-            if (file.lastModified() != modified || !problems.isEmpty()) {
-                look(target);
-            }
+            Thread.sleep(FOLLOW_EVERY);
+            look(target);
         }
     }
 
