@@ -134,7 +134,9 @@ abstract class RepairFixture {
         for (int round = 0; !isDone.getAsBoolean(); round++) {
             assertThat(round).isLessThan(100_000);
             for (RepairStep step : engine.steps()) {
-                step.step();
+                if (step.hasWork()) {
+                    step.step();
+                }
             }
             time.advance(Duration.ofSeconds(1));
             Thread.onSpinWait();

@@ -182,7 +182,11 @@ final class SimulatedNode extends SimulatedNetwork.Host {
     private void repair(RepairEngine engine, RepairStep step, int steps) {
         network.attempt(this, step, () -> {
             int left = steps;
-            while (left > 0 && engine == repair && !frozen && step.step().isZero()) {
+            while (left > 0
+                    && engine == repair
+                    && !frozen
+                    && step.hasWork()
+                    && step.step().isZero()) {
                 left--;
             }
         });
@@ -191,7 +195,11 @@ final class SimulatedNode extends SimulatedNetwork.Host {
     void sweep() {
         StrayChunks work = strays;
         if (work != null) {
-            network.attempt(this, work, work::step);
+            network.attempt(this, work, () -> {
+                if (work.hasWork()) {
+                    work.step();
+                }
+            });
         }
     }
 
