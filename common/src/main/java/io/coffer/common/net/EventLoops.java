@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * A group of threads that read and write sockets. They must never block. Thread-safe.
  *
- * <p>All roles of a process share three groups, which last as long as the process. A loop serves its connections in turn, so the groups
+ * <p>All roles of a process share four groups, which last as long as the process. A loop serves its connections in turn, so the groups
  * keep the kinds of traffic from waiting for each other (decision 0002). A loop gets its thread with its first connection.
  */
 public final class EventLoops {
@@ -20,8 +20,11 @@ public final class EventLoops {
     private static final int HALF_THE_CORES = Math.max(1, CORES / 2);
     private static final long CLOSE_MILLIS = 2000;
 
-    /** Serves the calls between nodes and the admin endpoints, whose delay would be taken for a failure. */
+    /** Serves the calls between nodes, whose delay would be taken for a failure. */
     public static final EventLoops CONTROL = new EventLoops("control", HALF_THE_CORES, Transport.best());
+
+    /** Serves the admin endpoints. Anybody can connect to them, so they must not delay the calls between nodes. */
+    public static final EventLoops ADMIN = new EventLoops("admin", HALF_THE_CORES, Transport.best());
 
     /** Serves a gateway's clients, and the metadata calls of their requests. */
     public static final EventLoops CLIENTS = new EventLoops("s3", HALF_THE_CORES, Transport.best());

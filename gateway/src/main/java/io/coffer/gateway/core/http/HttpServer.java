@@ -131,13 +131,13 @@ public final class HttpServer implements AutoCloseable, Measured {
     public record Port(InetSocketAddress address, boolean secure) {}
 
     /**
-     * A server for little traffic, on {@link EventLoops#CONTROL}.
+     * A server for little traffic, on {@link EventLoops#ADMIN}.
      *
      * @throws IOException if the port can't be had, or the certificate is none
      */
     public HttpServer(Settings settings, ExchangeHandler handler, HttpErrorRenderer errors, InstantSource clock)
             throws IOException {
-        this(settings, handler, errors, clock, EventLoops.CONTROL);
+        this(settings, handler, errors, clock, EventLoops.ADMIN);
     }
 
     /**
