@@ -25,11 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 @OwnCluster
 @Tag(Suite.CLUSTER)
 class IdleClusterIT {
-    private static final int MAX_THREADS = 900;
-    private static final int MAX_WAKE_UPS_PER_SECOND = 1900;
+    private static final int MAX_THREADS = 350;
+    private static final int MAX_WAKE_UPS_PER_SECOND = 750;
 
     /** TCP segments with data. An idle node's messages are short, so each takes one segment unless several are sent at once. */
-    private static final int MAX_MESSAGES_PER_SECOND = 300;
+    private static final int MAX_MESSAGES_PER_SECOND = 130;
 
     private static final Duration WINDOW = Duration.ofSeconds(10);
     private static final Pattern SOCKET = Pattern.compile("(\\S+ +\\S+) +users:.*?pid=(\\d+),.* data_segs_out:(\\d+)");

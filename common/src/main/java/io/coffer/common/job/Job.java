@@ -179,7 +179,7 @@ public final class Job {
         return resting(() -> factor);
     }
 
-    /** The same with a factor that is computed after each step. */
+    /** The same with a factor that is computed after each step. A long rest ends early when the factor has become zero. */
     @CanIgnoreReturnValue
     public Job resting(IntSupplier factor) {
         restFactor = factor;

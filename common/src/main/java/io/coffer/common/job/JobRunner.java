@@ -27,6 +27,10 @@ final class JobRunner {
     static final Duration RUNNING_AFTER = Duration.ofSeconds(3);
 
     private static final Duration LONGEST_REST = Duration.ofHours(1);
+
+    /** How often a long rest asks whether its reason is gone. */
+    static final Duration REST_CHECK = Duration.ofSeconds(10);
+
     private static final int MAX_ERROR_LENGTH = 300;
 
     final Job job;
@@ -48,6 +52,7 @@ final class JobRunner {
 
     private long turnedNanos;
     private long calledNanos;
+    private long restEndNanos;
     private Dormancy dormancy = Dormancy.NONE;
 
     /** Whether the step may hold state from a leadership. */
@@ -86,6 +91,7 @@ final class JobRunner {
         this.stores = stores;
         this.changes = changes;
         this.calledNanos = ticker.nanos();
+        this.restEndNanos = calledNanos;
         this.cursors = job.resumable == null ? null : new Cursors(job.kind, job.resumable);
         this.dueNanos = ticker.nanos() + job.firstDelay.toNanos();
     }
@@ -149,6 +155,9 @@ final class JobRunner {
             }
             return standBy(POLL);
         }
+        if (owner && restEndNanos - ticker.nanos() > 0 && job.restFactor.getAsInt() > 0) {
+            return shorter(Duration.ofNanos(restEndNanos - ticker.nanos()), REST_CHECK);
+        }
         engaged = true;
         long began = ticker.nanos();
         long unitsBefore = job.units.getAsLong();
@@ -168,7 +177,8 @@ final class JobRunner {
                 .dividedBy(job.unitsPerSecond)
                 .minusNanos(took);
         Duration rest = shorter(Duration.ofNanos(took).multipliedBy(job.restFactor.getAsInt()), LONGEST_REST);
-        return longer((done ? job.idleDelay : job.busyDelay).get(), longer(forRate, rest));
+        restEndNanos = ticker.nanos() + rest.toNanos();
+        return longer((done ? job.idleDelay : job.busyDelay).get(), longer(forRate, shorter(rest, REST_CHECK)));
     }
 
     private Duration standBy(Duration delay) {
@@ -284,6 +294,7 @@ final class JobRunner {
     void wake() {
         dormancy = Dormancy.NONE;
         dueNanos = ticker.nanos();
+        restEndNanos = dueNanos;
     }
 
     /** From now on, a failure is the effect of closing. */

@@ -158,6 +158,25 @@ final class JobRunnerTest {
         assertThat(runner.runs.sum()).isEqualTo(100);
     }
 
+    /** A step that has waited for a hanging disk looks as costly as one that has worked. */
+    @Test
+    void aLongRestEndsWhenTheClientsAreGone() {
+        int[] factor = {9};
+        Step step = () -> {
+            time.advance(Duration.ofSeconds(30));
+            return Step.Progress.MORE;
+        };
+        JobRunner runner =
+                runner(Job.of(JobKind.BACKUP, step, Duration.ZERO, HOUR).resting(() -> factor[0]));
+        assertThat(delays(runner, 27)).containsOnly(JobRunner.REST_CHECK.toMillis());
+        assertThat(runner.runs.sum()).isEqualTo(1);
+        delays(runner, 2);
+        assertThat(runner.runs.sum()).isEqualTo(2);
+        factor[0] = 0;
+        runner.runDue();
+        assertThat(runner.runs.sum()).isEqualTo(3);
+    }
+
     @Test
     void aFailingStepBacksOffAndItsErrorIsKept() {
         boolean[] fails = {true};
