@@ -27,7 +27,7 @@ public final class KeyRewraps {
     private final Parts parts;
     private final RewrapDocument document;
 
-    /** Released when there is something to do. */
+    /** Raised when there is something to do. */
     private final Signal asked = new Signal();
 
     private final LongAdder scanned;
