@@ -1,0 +1,52 @@
+package io.coffer.common.cluster;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * A machine of the cluster, which consists of all nodes with the same location.
+ *
+ * @param name the last part of the location, or the whole location if another host has the same last part
+ * @param nodes in the order of their labels
+ * @param disks in the order of their paths
+ */
+public record Host(String name, String location, List<Node> nodes, List<Disk> disks) {
+    /** The hosts of a cluster, in the order of their locations. */
+    public static List<Host> allOf(ClusterMap map) {
+        Map<String, List<Node>> located = map.nodes().values().stream()
+                .sorted(Comparator.comparing(Node::label))
+                .collect(Collectors.groupingBy(Host::locationOf, TreeMap::new, Collectors.toList()));
+        Map<String, List<Disk>> disks = map.disks().values().stream()
+                .filter(disk -> map.nodes().containsKey(disk.node()))
+                .sorted(Comparator.comparing(Disk::path))
+                .collect(Collectors.groupingBy(
+                        disk -> locationOf(Objects.requireNonNull(map.nodes().get(disk.node())))));
+        Map<String, Integer> uses = new HashMap<>();
+        located.keySet().forEach(location -> uses.merge(lastPart(location), 1, Integer::sum));
+        return located.entrySet().stream()
+                .map(entry -> {
+                    String location = entry.getKey();
+                    String last = lastPart(location);
+                    return new Host(
+                            last.isEmpty() || uses.getOrDefault(last, 1) > 1 ? location : last,
+                            location,
+                            List.copyOf(entry.getValue()),
+                            List.copyOf(disks.getOrDefault(location, List.of())));
+                })
+                .toList();
+    }
+
+    /** The location of the host that runs a node. */
+    public static String locationOf(Node node) {
+        return FailureDomains.name(FailureDomain.HOST, node);
+    }
+
+    private static String lastPart(String location) {
+        return location.substring(location.lastIndexOf('/') + 1);
+    }
+}
