@@ -1,6 +1,6 @@
 package io.coffer.metaserver;
 
-import io.coffer.common.concurrent.Alarm;
+import io.coffer.common.concurrent.Reminder;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.Command;
@@ -24,7 +24,7 @@ final class GroupMembers implements Closeable {
     private final Function<ConsensusGroup, CommandBatcher> batchers;
 
     /** Set while commands are unanswered. */
-    private final Alarm deadlines = new Alarm(() -> Thread.startVirtualThread(this::expire));
+    private final Reminder deadlines = new Reminder(() -> Thread.startVirtualThread(this::expire));
 
     /** A group and what gathers its commands. */
     record Member(ConsensusGroup group, CommandBatcher batcher, LongAdder snapshotPages) {}

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeoutException;
 /**
  * Waits for futures with deadlines that are seconds away and may be kept a little late. The JDK's own timed wait, on a virtual thread,
  * wakes a timer thread when it begins and again when it is over, which costs as much as the rest of a small request's waiting; here
- * one alarm looks at all waits, once a second and when one is due. Thread-safe.
+ * one reminder looks at all waits, once a second and when one is due. Thread-safe.
  */
 public final class CoarseWait {
     /** How late a wait may end. */
@@ -24,7 +24,7 @@ public final class CoarseWait {
 
     private static final Set<Wait<?>> WAITS = ConcurrentHashMap.newKeySet();
 
-    private static final Alarm ALARM = new Alarm(CoarseWait::expire);
+    private static final Reminder REMINDER = new Reminder(CoarseWait::expire);
 
     private static final class Late extends Exception {
         private static final long serialVersionUID = 1;
@@ -79,7 +79,7 @@ public final class CoarseWait {
         Wait<T> wait = new Wait<>(future, nanos);
         WAITS.add(wait);
         try {
-            ALARM.within(EXACT);
+            REMINDER.within(EXACT);
             return wait.get();
         } finally {
             WAITS.remove(wait);
@@ -99,7 +99,7 @@ public final class CoarseWait {
             if (left <= 0) {
                 wait.outcome.completeExceptionally(new Late());
             } else {
-                ALARM.within(Duration.ofNanos(Math.clamp(left, TICK.toNanos(), EXACT.toNanos())));
+                REMINDER.within(Duration.ofNanos(Math.clamp(left, TICK.toNanos(), EXACT.toNanos())));
             }
         }
     }

@@ -1,8 +1,8 @@
 package io.coffer.common.job;
 
-import io.coffer.common.concurrent.Alarm;
 import io.coffer.common.concurrent.ElasticPool;
 import io.coffer.common.concurrent.NamedThreads;
+import io.coffer.common.concurrent.Reminder;
 import io.coffer.common.concurrent.Signal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ final class ScheduledJob {
 
     final JobRunner runner;
 
-    private final Alarm alarm = new Alarm(this::getUp);
+    private final Reminder reminder = new Reminder(this::getUp);
 
     // Guarded by this.
     private final List<Signal.Listening> listening = new ArrayList<>();
@@ -56,14 +56,14 @@ final class ScheduledJob {
     synchronized void endDormancy() {
         changed = true;
         if (!awake) {
-            alarm.within(runner.untilDue());
+            reminder.within(runner.untilDue());
         }
     }
 
     private synchronized void wake() {
         woken = true;
         if (!awake && runner.isBetweenPasses()) {
-            alarm.within(Duration.ZERO);
+            reminder.within(Duration.ZERO);
         }
     }
 
@@ -76,7 +76,7 @@ final class ScheduledJob {
             awake = true;
         } catch (OutOfMemoryError e) {
             LOG.warn("job {} waits, because no thread can be started: {}", label(), e.getMessage());
-            alarm.within(JobRunner.FIRST_RETRY);
+            reminder.within(JobRunner.FIRST_RETRY);
         }
     }
 
@@ -112,7 +112,7 @@ final class ScheduledJob {
     private synchronized void end(Duration delay) {
         thread = null;
         awake = false;
-        alarm.within(woken && runner.isBetweenPasses() ? Duration.ZERO : delay);
+        reminder.within(woken && runner.isBetweenPasses() ? Duration.ZERO : delay);
         if (changed) {
             endDormancy();
         }
@@ -123,7 +123,7 @@ final class ScheduledJob {
     synchronized void stop() {
         runner.stop();
         listening.forEach(Signal.Listening::close);
-        alarm.close();
+        reminder.close();
         if (thread != null && runner.job.interruptible) {
             thread.interrupt();
         }

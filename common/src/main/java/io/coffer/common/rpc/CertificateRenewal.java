@@ -2,7 +2,7 @@ package io.coffer.common.rpc;
 
 import com.google.protobuf.ByteString;
 import io.coffer.common.cluster.Node;
-import io.coffer.common.concurrent.Alarm;
+import io.coffer.common.concurrent.Reminder;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.io.FileSystem;
@@ -56,9 +56,9 @@ public final class CertificateRenewal implements Supplier<NodeIdentity>, Closeab
 
     private volatile Current current;
 
-    private final Alarm alarm = new Alarm(this::beginCheck);
+    private final Reminder reminder = new Reminder(this::beginCheck);
 
-    // Guarded by the alarm, because the timer must not wait for a renewal.
+    // Guarded by the reminder, because the timer must not wait for a renewal.
     private @Nullable Thread checking;
     private boolean closed;
 
@@ -122,7 +122,7 @@ public final class CertificateRenewal implements Supplier<NodeIdentity>, Closeab
     }
 
     private void beginCheck() {
-        synchronized (alarm) {
+        synchronized (reminder) {
             if (!closed) {
                 checking = Threads.PLATFORM.unstarted("certificate-renewal", this::check);
                 checking.start();
@@ -136,7 +136,7 @@ public final class CertificateRenewal implements Supplier<NodeIdentity>, Closeab
         } catch (IOException | RuntimeException e) {
             LOG.error("could not renew the certificate of {}", get(), e);
         }
-        alarm.within(pause());
+        reminder.within(pause());
     }
 
     private Duration pause() {
@@ -236,9 +236,9 @@ public final class CertificateRenewal implements Supplier<NodeIdentity>, Closeab
 
     @Override
     public void close() {
-        synchronized (alarm) {
+        synchronized (reminder) {
             closed = true;
-            alarm.close();
+            reminder.close();
             if (checking != null) {
                 checking.interrupt();
             }

@@ -19,7 +19,7 @@ import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.chunk.wire.OutboundFrame;
 import io.coffer.common.chunk.wire.ProtocolException;
 import io.coffer.common.codec.IdCodec;
-import io.coffer.common.concurrent.Alarm;
+import io.coffer.common.concurrent.Reminder;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
@@ -58,7 +58,7 @@ final class ServerConnection implements FrameReceiver {
     private final Predicate<NodeId> dismissed;
     private final DiskBudget outbound;
     private final DiskBudget open;
-    private final Alarm alarm;
+    private final Reminder reminder;
     private final Duration paceInterval;
     private final Map<Integer, ServerStream> streams = new ConcurrentHashMap<>();
 
@@ -82,7 +82,7 @@ final class ServerConnection implements FrameReceiver {
         this.channel = channel;
         this.service = service;
         this.dismissed = dismissed;
-        this.alarm = new Alarm(channel.eventLoop(), this::checkTime);
+        this.reminder = new Reminder(channel.eventLoop(), this::checkTime);
         this.paceInterval = service.options().silence().dividedBy(CHECKS_PER_SILENCE);
         this.outbound = new DiskBudget(service.options().readBytesPerConnection(), service.severalDisks());
         this.open = new DiskBudget(service.options().maxStreamsPerConnection(), service.severalDisks());
@@ -118,8 +118,8 @@ final class ServerConnection implements FrameReceiver {
 
     /** Checks the caller's silence and the pace of its writes until the connection ends. */
     void watch() {
-        alarm.within(service.options().silence());
-        channel.closeFuture().addListener(_ -> alarm.close());
+        reminder.within(service.options().silence());
+        channel.closeFuture().addListener(_ -> reminder.close());
     }
 
     /** Looks for slow writes, and closes the connection if nothing was heard of the caller for too long. On the event loop. */
@@ -127,12 +127,12 @@ final class ServerConnection implements FrameReceiver {
         for (ServerStream stream : streams.values()) {
             if (stream instanceof WriteStream write) {
                 write.checkPace();
-                alarm.within(paceInterval);
+                reminder.within(paceInterval);
             }
         }
         Duration left = service.options().silence().minusNanos(System.nanoTime() - heardNanos);
         if (left.isPositive()) {
-            alarm.within(left.compareTo(paceInterval) < 0 ? paceInterval : left);
+            reminder.within(left.compareTo(paceInterval) < 0 ? paceInterval : left);
         } else {
             LOG.info("connection with {} closed: nothing was heard", channel.remoteAddress());
             channel.close();
@@ -318,7 +318,7 @@ final class ServerConnection implements FrameReceiver {
         }
         WriteStream write = new WriteStream(this, stream, create, descriptor, window, reserved);
         add(write);
-        alarm.within(paceInterval);
+        reminder.within(paceInterval);
         if (write.begin()) {
             unconfirmed.add(write);
         }

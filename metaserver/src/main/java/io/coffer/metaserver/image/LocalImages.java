@@ -1,6 +1,6 @@
 package io.coffer.metaserver.image;
 
-import io.coffer.common.concurrent.Alarm;
+import io.coffer.common.concurrent.Reminder;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.io.DamagedFileException;
@@ -53,7 +53,7 @@ public final class LocalImages implements ImageSource, Closeable {
     private final Ticker ticker;
 
     /** Set while there are images. Deleting one may wait for the disk, so it gets its own thread. */
-    private final Alarm abandoned = new Alarm(
+    private final Reminder abandoned = new Reminder(
             () -> Threads.PLATFORM.unstarted("images", this::releaseAbandoned).start());
 
     /** How the files of each image are verified, by its name. */

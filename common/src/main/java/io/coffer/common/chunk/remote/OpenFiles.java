@@ -1,6 +1,6 @@
 package io.coffer.common.chunk.remote;
 
-import io.coffer.common.concurrent.Alarm;
+import io.coffer.common.concurrent.Reminder;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.io.StorageFile;
@@ -22,7 +22,7 @@ final class OpenFiles implements AutoCloseable {
 
     private final int max;
     private final long idleNanos;
-    private final Alarm alarm = new Alarm(this::closeIdle);
+    private final Reminder reminder = new Reminder(this::closeIdle);
 
     /** The one that was used longest ago first; guarded by this, as is the rest. */
     private final Map<String, Open> open = new LinkedHashMap<>(16, 0.75f, true);
@@ -55,7 +55,7 @@ final class OpenFiles implements AutoCloseable {
         synchronized (this) {
             if (!closed && open.putIfAbsent(path, fresh) == null) {
                 superfluous = eldest();
-                alarm.within(CHECKS);
+                reminder.within(CHECKS);
             }
             known = ifOpen(path);
         }
@@ -93,7 +93,7 @@ final class OpenFiles implements AutoCloseable {
         synchronized (this) {
             open.values().removeIf(file -> now - file.usedNanos > idleNanos && idle.add(file));
             if (!open.isEmpty()) {
-                alarm.within(CHECKS);
+                reminder.within(CHECKS);
             }
         }
         if (!idle.isEmpty()) {

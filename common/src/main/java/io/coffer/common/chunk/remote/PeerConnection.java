@@ -10,7 +10,7 @@ import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.chunk.wire.OutboundFrame;
 import io.coffer.common.chunk.wire.ProtocolException;
 import io.coffer.common.codec.IdCodec;
-import io.coffer.common.concurrent.Alarm;
+import io.coffer.common.concurrent.Reminder;
 import io.coffer.common.id.NodeId;
 import io.coffer.proto.rpc.ChunkMessages;
 import io.netty.buffer.ByteBuf;
@@ -49,7 +49,7 @@ final class PeerConnection implements FrameReceiver {
     private @Nullable ClientStream receiving;
 
     private SilenceDetector hearing = new SilenceDetector(System.nanoTime());
-    private final Alarm alarm;
+    private final Reminder reminder;
 
     /** Whether no frame is expected, so that silence means nothing. Changed on the event loop. */
     private volatile boolean resting;
@@ -66,7 +66,7 @@ final class PeerConnection implements FrameReceiver {
     PeerConnection(Channel channel, NodeId peer) {
         this.channel = channel;
         this.peer = peer;
-        this.alarm = new Alarm(channel.eventLoop(), this::tick);
+        this.reminder = new Reminder(channel.eventLoop(), this::tick);
     }
 
     /** Completes when requests can be sent. */
@@ -132,7 +132,7 @@ final class PeerConnection implements FrameReceiver {
     private void expectFrames() {
         resting = false;
         hearing = new SilenceDetector(System.nanoTime());
-        alarm.within(ChunkClientLimits.TICK);
+        reminder.within(ChunkClientLimits.TICK);
     }
 
     /** Call it after a frame has shown that the peer is alive. */
@@ -141,8 +141,8 @@ final class PeerConnection implements FrameReceiver {
             return;
         }
         resting = true;
-        alarm.clear();
-        alarm.within(ChunkClientLimits.RESTING_TICK);
+        reminder.clear();
+        reminder.within(ChunkClientLimits.RESTING_TICK);
         // A stream that was opened just now may not have seen the flag.
         if (!streams.isEmpty()) {
             wake();
@@ -215,7 +215,7 @@ final class PeerConnection implements FrameReceiver {
             channel.close();
             return;
         }
-        alarm.within(ChunkClientLimits.TICK);
+        reminder.within(ChunkClientLimits.TICK);
         send(OutboundFrame.of(ChunkTransport.ALLOCATOR, FrameType.PING, 0), true);
         for (ClientStream stream : streams.values()) {
             if (stream.isLate(now)) {
@@ -310,7 +310,7 @@ final class PeerConnection implements FrameReceiver {
             return;
         }
         closed = why;
-        alarm.close();
+        reminder.close();
         LOG.debug("connection with node {} at {} ended: {}", peer, channel.remoteAddress(), why);
         welcomed.completeExceptionally(lost(why));
         for (ClientStream stream : streams.values()) {

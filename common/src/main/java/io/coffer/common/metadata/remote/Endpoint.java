@@ -1,6 +1,6 @@
 package io.coffer.common.metadata.remote;
 
-import io.coffer.common.concurrent.Alarm;
+import io.coffer.common.concurrent.Reminder;
 import io.coffer.common.time.Ticker;
 import io.coffer.proto.rpc.MetadataGrpc;
 import io.coffer.proto.rpc.MetadataMessages.PingReply;
@@ -28,7 +28,7 @@ final class Endpoint {
     private final Ticker ticker;
     private final GroupTime time;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Alarm alarm = new Alarm(this::tick);
+    private final Reminder reminder = new Reminder(this::tick);
 
     private @Nullable Connection connection;
     private boolean closed;
@@ -155,7 +155,7 @@ final class Endpoint {
             Connection open = connect();
             if (open != null && open.owed++ == 0) {
                 open.heardNanos = ticker.nanos();
-                alarm.within(MetadataClientLimits.TICK);
+                reminder.within(MetadataClientLimits.TICK);
             }
             return open;
         } finally {
@@ -231,7 +231,7 @@ final class Endpoint {
         lock.lock();
         try {
             if (suspect || connection != null && connection.owed > 0) {
-                alarm.within(MetadataClientLimits.TICK);
+                reminder.within(MetadataClientLimits.TICK);
             }
             expire(connection);
             asked = suspect && usableFromNanos - ticker.nanos() <= 0 ? connect() : connection;
@@ -287,7 +287,7 @@ final class Endpoint {
                 pinged.pinging = false;
                 suspect |= pinged == connection;
                 drop(pinged, "it doesn't answer");
-                alarm.within(MetadataClientLimits.TICK);
+                reminder.within(MetadataClientLimits.TICK);
             } finally {
                 lock.unlock();
             }
@@ -298,7 +298,7 @@ final class Endpoint {
         lock.lock();
         try {
             closed = true;
-            alarm.close();
+            reminder.close();
             Connection open = connection;
             connection = null;
             if (open != null) {

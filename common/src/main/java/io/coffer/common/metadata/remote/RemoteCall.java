@@ -1,6 +1,6 @@
 package io.coffer.common.metadata.remote;
 
-import io.coffer.common.concurrent.Alarm;
+import io.coffer.common.concurrent.Reminder;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
@@ -122,7 +122,7 @@ final class RemoteCall<R extends Reply> {
         }
         Duration pause = Duration.ofNanos(Math.min(pauseNanos, left));
         pauseNanos = Math.min(2 * pauseNanos, MetadataClientLimits.LONGEST_PAUSE.toNanos());
-        new Alarm(() -> Thread.startVirtualThread(this::next)).within(pause);
+        new Reminder(() -> Thread.startVirtualThread(this::next)).within(pause);
     }
 
     private void fail(String why) {

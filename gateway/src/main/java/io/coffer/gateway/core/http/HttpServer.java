@@ -1,6 +1,6 @@
 package io.coffer.gateway.core.http;
 
-import io.coffer.common.concurrent.Alarm;
+import io.coffer.common.concurrent.Reminder;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.net.EventLoops;
@@ -77,7 +77,7 @@ public final class HttpServer implements AutoCloseable, Measured {
     private final EventLoops loops;
     private final List<Channel> listening = new ArrayList<>();
     private final List<Port> ports = new ArrayList<>();
-    private final Alarm checking;
+    private final Reminder checking;
     private final Duration tick;
     private final @Nullable ServerTls tls;
     private final Predicate<InetAddress> proxies;
@@ -178,7 +178,7 @@ public final class HttpServer implements AutoCloseable, Measured {
         this.allocator = new PooledByteBufAllocator(
                 true, 0, loops.threads(), PAGE_BYTES, MAX_ORDER, SMALL_CACHE, NORMAL_CACHE, false);
         this.tick = tick(settings.limits());
-        this.checking = new Alarm(loops.group().next(), this::checkTimes);
+        this.checking = new Reminder(loops.group().next(), this::checkTimes);
         boolean bound = false;
         try {
             for (Port port : settings.ports()) {

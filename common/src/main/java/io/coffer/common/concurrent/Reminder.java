@@ -10,11 +10,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a check once, at the earliest time that was asked for. Whoever begins to await something sets the alarm afterwards, and the check sets
+ * Runs a check once, at the earliest time that was asked for. Whoever begins to await something sets the reminder afterwards, and the check sets
  * it again as long as anything is awaited. So an idle owner wakes no thread. Thread-safe.
  */
-public final class Alarm implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Alarm.class);
+public final class Reminder implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Reminder.class);
 
     private static final ScheduledThreadPoolExecutor TIMER =
             new ScheduledThreadPoolExecutor(1, new NamedThreads("timer"));
@@ -33,12 +33,12 @@ public final class Alarm implements AutoCloseable {
     private record Setting(long dueNanos, Future<?> future) {}
 
     /** @param check runs on the one timer thread of the process, so it must not block */
-    public Alarm(Runnable check) {
+    public Reminder(Runnable check) {
         this(TIMER, check);
     }
 
     /** @param timer has one thread, such as an event loop */
-    public Alarm(ScheduledExecutorService timer, Runnable check) {
+    public Reminder(ScheduledExecutorService timer, Runnable check) {
         this.timer = timer;
         this.check = check;
     }
@@ -81,7 +81,7 @@ public final class Alarm implements AutoCloseable {
         }
     }
 
-    /** The alarm is not set again. A check that is about to run still does. */
+    /** The reminder is not set again. A check that is about to run still does. */
     @Override
     public synchronized void close() {
         closed = true;

@@ -9,14 +9,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-final class AlarmTest {
+final class ReminderTest {
     private static final Duration DAY = Duration.ofDays(1);
 
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
     private final Semaphore checks = new Semaphore(0);
-    private final Alarm alarm = new Alarm(timer, checks::release);
+    private final Reminder reminder = new Reminder(timer, checks::release);
 
-    AlarmTest() {
+    ReminderTest() {
         timer.setRemoveOnCancelPolicy(true);
     }
 
@@ -28,10 +28,10 @@ final class AlarmTest {
     @Test
     void theEarliestTimeWinsAndNothingRemains() throws Exception {
         for (int round = 0; round < 2; round++) {
-            alarm.within(DAY);
-            alarm.within(DAY.multipliedBy(2));
+            reminder.within(DAY);
+            reminder.within(DAY.multipliedBy(2));
             assertThat(timer.getQueue()).hasSize(1);
-            alarm.within(Duration.ZERO);
+            reminder.within(Duration.ZERO);
             assertThat(checks.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
             assertThat(timer.getQueue()).isEmpty();
         }
@@ -39,9 +39,9 @@ final class AlarmTest {
 
     @Test
     void aClosedAlarmIsNotSetAgain() {
-        alarm.within(DAY);
-        alarm.close();
-        alarm.within(Duration.ofHours(1));
+        reminder.within(DAY);
+        reminder.close();
+        reminder.within(Duration.ofHours(1));
         assertThat(timer.getQueue()).isEmpty();
     }
 }
