@@ -1,9 +1,14 @@
 package io.coffer.deploy;
 
+import io.coffer.deploy.cli.CommandGroup;
+import io.coffer.deploy.cli.admin.AdminCommand;
+import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Prints the manual page or the Bash completion of the packages, both made from the commands' own descriptions. It runs only in the build. */
 final class ShellHelp {
@@ -56,10 +61,21 @@ final class ShellHelp {
         return ".SS " + escaped(command.getCommandSpec().qualifiedName()) + "\n.nf\n"
                 + usage.lines().map(line -> "\\&" + escaped(line) + "\n").collect(Collectors.joining())
                 + ".fi\n"
-                + command.getSubcommands().values().stream()
-                        .distinct()
-                        .map(ShellHelp::sections)
-                        .collect(Collectors.joining());
+                + (command.getCommand() instanceof AdminCommand
+                        ? groups(command)
+                        : sections(command.getSubcommands().values().stream().distinct()));
+    }
+
+    private static String sections(Stream<CommandLine> commands) {
+        return commands.map(ShellHelp::sections).collect(Collectors.joining());
+    }
+
+    /** They end the page, because {@code admin} is the last command. */
+    private static String groups(CommandLine admin) {
+        return CommandGroup.arrange(admin.getCommandSpec(), AdminCommand.GROUPS).entrySet().stream()
+                .map(group -> ".SH ADMIN: " + group.getKey().toUpperCase(Locale.ROOT) + "\n"
+                        + sections(group.getValue().stream().map(CommandSpec::commandLine)))
+                .collect(Collectors.joining());
     }
 
     private static String escaped(String text) {

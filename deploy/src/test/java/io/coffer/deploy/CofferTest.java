@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.Help.Ansi;
 
 final class CofferTest {
     @ParameterizedTest
@@ -41,6 +42,14 @@ final class CofferTest {
         assertThat(Coffer.run("admin", "bucket", "help")).isZero();
         assertThat(Coffer.run("admin", "kms", "key", "help", "create")).isZero();
         assertThat(Coffer.run("cluster", "help")).isZero();
+    }
+
+    @Test
+    void theHelpOfAdminGroupsItsSubjectsByTask() {
+        assertThat(Coffer.commands().getSubcommands().get("admin").getUsageMessage(Ansi.OFF))
+                .containsSubsequence(
+                        "Watch and troubleshoot:", "  status ", "Grant access:", "  user ", "Manage buckets:")
+                .doesNotContain("Commands:");
     }
 
     @Test

@@ -32,6 +32,15 @@ public record ProcessFiles(long pid) {
         return List.of(read("statm").split(" "));
     }
 
+    /**
+     * The name of the program, cut to 15 bytes.
+     *
+     * @throws IOException if there is no such process
+     */
+    public String name() throws IOException {
+        return read("comm");
+    }
+
     private String read(String file) throws IOException {
         ByteBuffer content = ByteBuffer.allocate(MAX_FILE_BYTES);
         try (StorageFile open = RealFileSystem.at("/proc/" + pid).open(file, OpenMode.READ)) {

@@ -5,6 +5,8 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import io.coffer.common.suite.GeneratedPage;
+import io.coffer.deploy.cli.CommandGroup;
+import io.coffer.deploy.cli.admin.AdminCommand;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -37,15 +39,26 @@ final class CommandsPageTest {
                 .filter(command -> command.parent() != null)
                 .toList();
         StringBuilder page = new StringBuilder(INTRODUCTION);
-        page.append("\n| Command | Purpose |\n| --- | --- |\n");
-        List<CommandSpec> sections =
-                commands.stream().filter(CommandsPageTest::hasSection).toList();
-        for (CommandSpec section : sections) {
-            String name = section.qualifiedName();
-            page.append("| [`%s`](#%s) | %s |\n"
-                    .formatted(
-                            name, name.replace(' ', '-'), description(section).split("(?<=\\.) ", 2)[0]));
-        }
+        CommandSpec coffer = commands.getFirst().root();
+        page.append(index(
+                "Command",
+                commands.stream()
+                        .filter(command -> command.parent().equals(coffer))
+                        .toList()));
+        List<CommandSpec> sections = new ArrayList<>();
+        CommandSpec admin = coffer.subcommands().get("admin").getCommandSpec();
+        sections.add(admin);
+        CommandGroup.arrange(admin, AdminCommand.GROUPS).forEach((title, subjects) -> {
+            page.append(index(title, subjects));
+            subjects.forEach(subject -> commands.stream()
+                    .filter(command ->
+                            command.equals(subject) || command.parent().equals(subject))
+                    .filter(CommandsPageTest::hasSection)
+                    .forEach(sections::add));
+        });
+        sections.addAll(commands.stream()
+                .filter(command -> hasSection(command) && !sections.contains(command))
+                .toList());
         for (CommandSpec section : sections) {
             page.append("\n## " + section.qualifiedName() + "\n\n");
             if (section.subcommands().isEmpty()) {
@@ -68,6 +81,18 @@ final class CommandsPageTest {
             }
         }
         GeneratedPage.assertCurrent("reference/commands.md", page.toString());
+    }
+
+    private static String index(String title, List<CommandSpec> commands) {
+        return commands.stream()
+                .map(command -> "| [`%s`](#%s) | %s |\n"
+                        .formatted(
+                                command.qualifiedName(),
+                                (hasSection(command) ? command : command.parent())
+                                        .qualifiedName()
+                                        .replace(' ', '-'),
+                                description(command).split("(?<=\\.) ", 2)[0]))
+                .collect(joining("", "\n| " + title + " | Purpose |\n| --- | --- |\n", ""));
     }
 
     private static boolean hasSection(CommandSpec command) {

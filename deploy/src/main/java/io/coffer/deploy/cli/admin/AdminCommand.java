@@ -2,6 +2,7 @@ package io.coffer.deploy.cli.admin;
 
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.text.SavedText;
+import io.coffer.deploy.cli.CommandGroup;
 import io.coffer.deploy.cli.Progress;
 import io.coffer.deploy.cli.Subcommands;
 import io.coffer.deploy.client.StoreClient;
@@ -39,60 +40,77 @@ import tools.jackson.databind.node.ObjectNode;
         description = "Manage identities, inspect a running store and operate it.",
         synopsisSubcommandLabel = "COMMAND")
 public final class AdminCommand implements Callable<Integer> {
-    private static final List<Class<?>> SUBCOMMANDS = List.of(
-            TenantCommand.class,
-            AccountCommand.class,
-            UserCommand.class,
-            SshKeyCommand.class,
-            GroupCommand.class,
-            RoleCommand.class,
-            PolicyCommand.class,
-            ExplainCommand.class,
-            InspectionCommands.Audit.class,
-            InspectionCommands.Requests.class,
-            TraceCommand.class,
-            LogLevelCommand.class,
-            AlarmCommand.class,
-            SupportCommand.class,
-            BackupCommand.class,
-            KeyCommand.class,
-            ImportCommand.class,
-            ApplyCommand.class,
-            DeliveryCommand.class,
-            KmsCommand.class,
-            ListingCommands.Buckets.class,
-            BrandingCommand.class,
-            CertificateCommand.class,
-            DomainCommand.class,
-            EventCommand.class,
-            InventoryCommand.class,
-            SearchCommand.class,
-            RemoteCommand.class,
-            AdoptCommand.class,
-            ReplicationCommand.class,
-            StorageClassCommand.class,
-            ListingCommands.Regions.class,
-            NodeCommand.Nodes.class,
-            NodeCommand.Metaservers.class,
-            NodeCommand.Disks.class,
-            HardwareCommand.class,
-            OrphanCommand.class,
-            JobCommand.class,
-            ProfileCommand.class,
-            QuotaCommand.class,
-            RateLimitCommand.class,
-            ProtectionCommand.class,
-            UsageCommand.class,
-            PriceCommand.class,
-            TokenCommand.class,
-            VolumeCommand.class,
-            PairCommand.class,
-            RepairCommand.class,
-            RebalanceCommand.class,
-            UpgradeCommand.class,
-            VerifyCommand.class,
-            VerificationCommand.class,
-            WebsiteCommand.class);
+    /** Every subject, in the order of the help. */
+    public static final List<CommandGroup> GROUPS = List.of(
+            CommandGroup.of(
+                    "Watch and troubleshoot",
+                    AlarmCommand.class,
+                    JobCommand.class,
+                    InspectionCommands.Requests.class,
+                    TraceCommand.class,
+                    InspectionCommands.Audit.class,
+                    LogLevelCommand.class,
+                    SupportCommand.class),
+            CommandGroup.of(
+                    "Manage hosts and disks",
+                    NodeCommand.Disks.class,
+                    NodeCommand.Nodes.class,
+                    NodeCommand.Metaservers.class,
+                    HardwareCommand.class,
+                    TokenCommand.class,
+                    RebalanceCommand.class,
+                    UpgradeCommand.class),
+            CommandGroup.of(
+                    "Configure the store",
+                    ApplyCommand.class,
+                    CertificateCommand.class,
+                    ListingCommands.Regions.class,
+                    ProfileCommand.class,
+                    BrandingCommand.class),
+            CommandGroup.of(
+                    "Grant access",
+                    TenantCommand.class,
+                    AccountCommand.class,
+                    UserCommand.class,
+                    GroupCommand.class,
+                    RoleCommand.class,
+                    PolicyCommand.class,
+                    KeyCommand.class,
+                    SshKeyCommand.class,
+                    ExplainCommand.class),
+            CommandGroup.of(
+                    "Manage buckets",
+                    ListingCommands.Buckets.class,
+                    SearchCommand.class,
+                    InventoryCommand.class,
+                    EventCommand.class,
+                    DeliveryCommand.class,
+                    WebsiteCommand.class,
+                    DomainCommand.class),
+            CommandGroup.of(
+                    "Limit and bill usage",
+                    UsageCommand.class,
+                    QuotaCommand.class,
+                    RateLimitCommand.class,
+                    PriceCommand.class),
+            CommandGroup.of(
+                    "Protect and repair data",
+                    ProtectionCommand.class,
+                    BackupCommand.class,
+                    KmsCommand.class,
+                    RepairCommand.class,
+                    VerifyCommand.class,
+                    VerificationCommand.class,
+                    VolumeCommand.class,
+                    OrphanCommand.class),
+            CommandGroup.of(
+                    "Work with other stores",
+                    RemoteCommand.class,
+                    ReplicationCommand.class,
+                    PairCommand.class,
+                    StorageClassCommand.class,
+                    AdoptCommand.class,
+                    ImportCommand.class));
 
     private static final String DEFAULT_SERVER = "http://127.0.0.1:9001";
     private static final int MAX_PEM_BYTES = 1 << 20;
@@ -148,9 +166,11 @@ public final class AdminCommand implements Callable<Integer> {
     private boolean json;
 
     private @Nullable Progress progress;
+    private Terminal terminal = Terminal.NONE;
 
     public AdminCommand() {
         this(System.getenv(), new File("").getAbsoluteFile(), new File(HostDefaults.DIRECTORY));
+        askAt(new ProcessTerminal());
     }
 
     /** @param configuration the directory with the {@link HostDefaults} */
@@ -162,7 +182,8 @@ public final class AdminCommand implements Callable<Integer> {
 
     /** This command with the subcommands that are needed to run these words, which follow {@code admin}. Without words it has all. */
     public CommandLine commandLine(String... words) {
-        return Subcommands.add(new CommandLine(this), SUBCOMMANDS, List.of(words))
+        CommandLine command = CommandGroup.showInHelp(new CommandLine(this), GROUPS);
+        return Subcommands.add(command, CommandGroup.commandsOf(GROUPS), List.of(words))
                 .setExecutionStrategy(AdminCommand::execute);
     }
 
@@ -384,6 +405,14 @@ public final class AdminCommand implements Callable<Integer> {
         } catch (IOException | GeneralSecurityException e) {
             throw new AdminFailure("can't read certificates from " + trusted + ": " + e.getMessage());
         }
+    }
+
+    void askAt(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    Terminal terminal() {
+        return terminal;
     }
 
     boolean printsJson() {

@@ -3,7 +3,6 @@ package io.coffer.deploy.cli.admin;
 import io.coffer.deploy.declared.Plan;
 import io.coffer.deploy.declared.StateFile;
 import io.coffer.deploy.declared.Store;
-import java.io.Console;
 import java.io.IOException;
 import java.net.URI;
 import java.util.concurrent.Callable;
@@ -95,19 +94,15 @@ final class ApplyCommand implements Callable<Integer> {
         return true;
     }
 
-    @SuppressWarnings("SystemConsoleNull") // since JDK 25 it is null again without a terminal
+    /** Unlike other commands, it proceeds in a script only with {@code --yes}. */
     private void confirm(String changes) throws AdminFailure {
         if (yes) {
             return;
         }
-        Console console = System.console();
-        if (console == null || !console.isTerminal() || admin.printsJson()) {
+        if (!admin.terminal().isPresent() || admin.printsJson()) {
             throw new AdminFailure("nothing was changed: confirm with --yes, or give --dry-run");
         }
-        String answer = console.readLine("Make %s? [y/N] ", changes);
-        if (answer == null || !answer.strip().matches("(?i)y(es)?")) {
-            throw new AdminFailure("nothing was changed");
-        }
+        Confirmation.requireYes(admin.terminal(), "Make " + changes + "?");
     }
 
     private void tell(String line) {

@@ -190,7 +190,8 @@ final class KeyCommand extends Noun {
     }
 
     @Command(name = "delete", description = "Delete a key.")
-    int delete(@Parameters(paramLabel = "ID") String accessKey) throws AdminFailure {
+    int delete(@Parameters(paramLabel = "ID") String accessKey, @Mixin Confirmation confirmation) throws AdminFailure {
+        confirmation.ask(admin, "Delete the key " + accessKey + "?");
         return tell("DELETE", "keys", accessKey);
     }
 }

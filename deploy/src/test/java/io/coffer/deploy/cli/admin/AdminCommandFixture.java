@@ -43,6 +43,8 @@ abstract class AdminCommandFixture {
     final StringWriter out = new StringWriter();
     final StringWriter err = new StringWriter();
     final Map<String, String> environment = new HashMap<>();
+    final List<String> questions = new ArrayList<>();
+    private Terminal terminal = Terminal.NONE;
     HttpServer server;
 
     @TempDir
@@ -94,9 +96,26 @@ abstract class AdminCommandFixture {
         exchange.close();
     }
 
+    /** Runs the following commands at a terminal, where every question gets this answer. */
+    void type(String answer) {
+        terminal = new Terminal() {
+            @Override
+            public boolean isPresent() {
+                return true;
+            }
+
+            @Override
+            public String ask(String prompt) {
+                questions.add(prompt);
+                return answer;
+            }
+        };
+    }
+
     int run(String... arguments) {
-        return new AdminCommand(environment, working.toFile(), working.toFile())
-                .commandLine(arguments)
+        AdminCommand admin = new AdminCommand(environment, working.toFile(), working.toFile());
+        admin.askAt(terminal);
+        return admin.commandLine(arguments)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))

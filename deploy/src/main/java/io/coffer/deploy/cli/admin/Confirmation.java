@@ -1,0 +1,45 @@
+package io.coffer.deploy.cli.admin;
+
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/**
+ * The question before an act that cannot be undone, and the option {@code --yes} that skips it. A command takes it as a {@code @Mixin}, and
+ * calls {@link #ask} before its first change. Scripts and {@code --json} get no question, and the command proceeds.
+ */
+public final class Confirmation {
+    @Option(names = "--yes", description = "Do not ask for confirmation at a terminal.")
+    private boolean yes;
+
+    /** A question whose text needs calls to the store, which are made only if it is asked. */
+    @FunctionalInterface
+    interface Question {
+        String text() throws AdminFailure;
+    }
+
+    public static boolean isAskedBy(CommandSpec command) {
+        return command.mixins().values().stream().anyMatch(mixin -> mixin.userObject() instanceof Confirmation);
+    }
+
+    /** @throws AdminFailure unless the act may proceed */
+    void ask(AdminCommand admin, String question) throws AdminFailure {
+        ask(admin, () -> question);
+    }
+
+    /** @throws AdminFailure unless the act may proceed */
+    void ask(AdminCommand admin, Question question) throws AdminFailure {
+        if (!yes && !admin.printsJson() && admin.terminal().isTypedCommand()) {
+            String text = question.text();
+            admin.progress("");
+            requireYes(admin.terminal(), text);
+        }
+    }
+
+    static void requireYes(Terminal terminal, String question) throws AdminFailure {
+        // Tenants choose the names in a question.
+        String answer = terminal.ask(question.replaceAll("[\\p{Cc}&&[^\\n]]", "?") + " [y/N] ");
+        if (!answer.strip().matches("(?i)y(es)?")) {
+            throw new AdminFailure("nothing was changed");
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.coffer.deploy.cli.admin;
+
+import io.coffer.common.io.ProcessFiles;
+import java.io.Console;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.Set;
+
+/** The terminal of this process. */
+@SuppressWarnings("SystemConsoleNull") // since JDK 25 it is null again without a terminal
+final class ProcessTerminal implements Terminal {
+    /** These programs stay between the shell and the command that was typed after their name. */
+    private static final Set<String> PREFIXES = Set.of("sudo", "doas", "runuser", "time");
+
+    private static final int PARENT_FIELD = 1;
+    private static final int GROUP_FIELD = 2;
+
+    @Override
+    public boolean isPresent() {
+        Console console = System.console();
+        return console != null && console.isTerminal();
+    }
+
+    /** An interactive shell makes each command the leader of a new process group, whereas the commands of a script stay in the script's group. */
+    @Override
+    public boolean isTypedCommand() {
+        if (!isPresent()) {
+            return false;
+        }
+        try {
+            ProcessFiles typed = new ProcessFiles(ProcessHandle.current().pid());
+            while (field(typed, PARENT_FIELD) > 0
+                    && PREFIXES.contains(parent(typed).name())) {
+                typed = parent(typed);
+            }
+            return field(typed, GROUP_FIELD) == typed.pid();
+        } catch (IOException e) {
+            // Without Linux' /proc, the terminal alone decides.
+            return true;
+        }
+    }
+
+    private static ProcessFiles parent(ProcessFiles process) throws IOException {
+        return new ProcessFiles(field(process, PARENT_FIELD));
+    }
+
+    private static long field(ProcessFiles process, int index) throws IOException {
+        return Long.parseLong(process.stat().get(index));
+    }
+
+    @Override
+    public String ask(String prompt) {
+        Console console = System.console();
+        return console == null ? "" : Objects.requireNonNullElse(console.readLine("%s", prompt), "");
+    }
+}
