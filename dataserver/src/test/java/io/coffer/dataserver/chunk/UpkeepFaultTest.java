@@ -155,7 +155,10 @@ final class UpkeepFaultTest {
 
     @Test
     void aPageThatCannotBeReadAtAStartIsLookedAtAgainByTheNext() throws Exception {
-        put(0, 10);
+        put(0, 1);
+        // A new segment makes the index durable, which must not include the later chunks.
+        store.settle();
+        put(1, 10);
         RecordPlace lost = place(4);
         store.die(sound);
         sound.kill();
