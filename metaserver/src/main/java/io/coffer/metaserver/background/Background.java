@@ -123,7 +123,8 @@ public final class Background implements Closeable, Measured {
         Duration busy = Pace.BUSY_PAUSE;
         Duration age = pace.orphanAge();
         Lock orphans = new ReentrantLock(true);
-        OrphanCollector all = OrphanCollector.ofAll(calls, scanned, groups, clock, age, notes);
+        OrphanCollector all =
+                OrphanCollector.ofAll(calls, scanned, groups, clock, age, notes).paced(pace.reclaim(), pace.orphans());
         OrphanCollector returned = OrphanCollector.ofReturned(calls, scanned, groups, clock, age, notes);
         OrphanCollector allowed = OrphanCollector.ofAllowed(calls, scanned, groups, clock, age, notes);
         BucketPurger purger = new BucketPurger(calls, groups, clock);
@@ -134,11 +135,7 @@ public final class Background implements Closeable, Measured {
                 Job.of(JobKind.REPAIR_WATCH, repair, busy, pace.disks())
                         .watching(Changes.Kind.DATA)
                         .awakeWhile(() -> true, Pace.LONGEST_WITHOUT_REPORTS),
-                Job.of(
-                                JobKind.ORPHAN_SCAN,
-                                holding(orphans, all),
-                                () -> all.pause(pace.orphanPage()),
-                                () -> all.isStalled() ? pace.reclaim() : pace.orphans())
+                Job.of(JobKind.ORPHAN_SCAN, holding(orphans, all), () -> all.pause(pace.orphanPage()), all::rest)
                         .late(all::lateness)
                         .reporting(all::progress)
                         .resuming(all),

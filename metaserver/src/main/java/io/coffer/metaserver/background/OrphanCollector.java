@@ -64,6 +64,13 @@ final class OrphanCollector implements Step, Resumable {
     /** Whether this process has chosen the disks of the current search. */
     private boolean searching;
 
+    /** Whether this search only follows up on the disks that the last one has left unfinished. */
+    private boolean followsUp;
+
+    private Duration retry = Duration.ZERO;
+    private Duration interval = Duration.ZERO;
+    private Duration rest = Duration.ZERO;
+
     private int chosenDisks;
     private boolean finishedAny;
     private long foundedMillis;
@@ -146,6 +153,7 @@ final class OrphanCollector implements Step, Resumable {
             passes.clear();
             lastBegun = null;
             searching = false;
+            followsUp = false;
             return Progress.DONE;
         }
         noteOldest();
@@ -175,7 +183,7 @@ final class OrphanCollector implements Step, Resumable {
 
     private void begin(ClusterMap map) throws MetadataUnavailableException, RefusedException, InterruptedException {
         List<DiskId> chosen = map.disks().keySet().stream()
-                .filter(selection.of(map, notes.read()))
+                .filter(followsUp ? passes::containsKey : selection.of(map, notes.read()))
                 .sorted(Comparator.comparing(DiskId::value))
                 .toList();
         if (!chosen.isEmpty() || !passes.isEmpty()) {
@@ -256,16 +264,47 @@ final class OrphanCollector implements Step, Resumable {
     private Progress end() {
         searching = false;
         lastBegun = null;
-        if (!isStalled()) {
+        if (!isStalled() && !followsUp) {
             endedMillis = clock.millis();
         }
         noteOldest();
+        planNextSearch();
         return Progress.DONE;
     }
 
     /** Whether the search has stopped because none of its disks answered, as after a restart of the cluster. */
     boolean isStalled() {
         return !finishedAny && !passes.isEmpty();
+    }
+
+    /** Plans the next search. Unfinished disks are tried again alone, at growing intervals, until all disks are due again. */
+    private void planNextSearch() {
+        if (isStalled() && !followsUp) {
+            rest = retry;
+            return;
+        }
+        long untilDue = Math.clamp(endedMillis + interval.toMillis() - clock.millis(), 0, interval.toMillis());
+        long pause = Math.min(followsUp ? 2 * rest.toMillis() : retry.toMillis(), Limits.SILENT_DISK_RETRY.toMillis());
+        followsUp = !passes.isEmpty() && pause < untilDue;
+        rest = Duration.ofMillis(followsUp ? pause : Math.max(untilDue, Math.min(pause, interval.toMillis())));
+    }
+
+    /**
+     * Lets {@link #rest} pace the searches.
+     *
+     * @param shortest the first pause before a disk that did not answer is tried again
+     * @param between the pause between two searches of all disks
+     */
+    OrphanCollector paced(Duration shortest, Duration between) {
+        retry = shortest;
+        interval = between;
+        rest = between;
+        return this;
+    }
+
+    /** The time between the end of the last search and the next one. */
+    Duration rest() {
+        return rest;
     }
 
     /** The pause after the last step, given the pause for one page on every disk. The rate therefore grows with the number of disks. */
@@ -309,6 +348,7 @@ final class OrphanCollector implements Step, Resumable {
         passes.clear();
         lastBegun = null;
         searching = false;
+        followsUp = false;
         String[] head = cursor.lines().findFirst().orElse("").split(" ", -1);
         if (head.length != 2) {
             throw new IllegalArgumentException("not a cursor of an orphan scan: " + head[0]);

@@ -273,6 +273,43 @@ final class OrphanCollectorTest {
     }
 
     @Test
+    void aDiskThatWasPassedOverIsSoonScannedAlone() throws Exception {
+        Duration retry = Duration.ofSeconds(5);
+        collector.paced(retry, Duration.ofHours(12));
+        committed(2);
+        orphan();
+        cluster.broken.put(FIRST, ChunkError.UNAVAILABLE);
+        time.advance(Duration.ofHours(26));
+        pass();
+        assertThat(collector.rest()).isEqualTo(retry);
+        pass();
+        assertThat(collector.rest()).isEqualTo(retry.multipliedBy(2));
+
+        time.advance(Duration.ofHours(1));
+        cluster.broken.clear();
+        List<DiskId> listed = new ArrayList<>();
+        cluster.hang = listed::add;
+        pass();
+        assertThat(listed).containsOnly(FIRST);
+        assertThat(on(FIRST)).hasSize(2);
+        assertThat(collector.rest()).isEqualTo(Duration.ofHours(11));
+    }
+
+    @Test
+    void aDiskThatStaysSilentDoesNotPostponeTheScanOfTheOthers() throws Exception {
+        collector.paced(Duration.ofSeconds(5), Duration.ofHours(12));
+        committed(2);
+        cluster.broken.put(FIRST, ChunkError.UNAVAILABLE);
+        time.advance(Duration.ofHours(26));
+        orphan();
+        for (int run = 0; run < 500 && on(SECOND).size() > 2; run++) {
+            pass();
+            time.advance(collector.rest());
+        }
+        assertThat(on(SECOND)).hasSize(2);
+    }
+
+    @Test
     void extentsThatMayStillBeCommittedAreNeverLookedAt() {
         Calls calls = cluster.calls();
         assertThatThrownBy(() -> OrphanCollector.ofAll(
