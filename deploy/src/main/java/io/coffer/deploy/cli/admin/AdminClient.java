@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
@@ -28,6 +29,7 @@ public final class AdminClient implements AutoCloseable {
     /** Any will do; the interface takes every region. */
     static final String REGION = "us-east-1";
 
+    private static final List<String> NAMED_WITH_SLASHES = List.of("disks", "hosts", "orphans");
     private static final byte[] NO_BODY = {};
     private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -104,8 +106,7 @@ public final class AdminClient implements AutoCloseable {
     private static String path(String... segments) throws AdminFailure {
         StringJoiner path = new StringJoiner("/");
         for (String segment : segments) {
-            // The path of a disk, for instance.
-            if (segment.contains("/")) {
+            if (segment.contains("/") && !NAMED_WITH_SLASHES.contains(segments[0])) {
                 throw new AdminFailure("'" + segment
                         + "' is not a name or an id, because it contains a slash; the 'list' command shows them");
             }

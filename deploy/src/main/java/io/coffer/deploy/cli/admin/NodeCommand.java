@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 final class NodeCommand {
     private static final String FORCE_DRAIN = "Begin even if the other disks cannot take all data.";
 
-    private static final String ID_OR_PATH = "The disk's id, its path, or NODE:PATH.";
+    static final String DISK = "The disk as HOST:PATH, or its serial number, path or id.";
 
     private NodeCommand() {}
 
@@ -171,18 +171,18 @@ final class NodeCommand {
 
         @Command(name = "locate", description = "Turn on the LED of a disk's bay.")
         int locate(
-                @Parameters(paramLabel = "DISK", description = ID_OR_PATH) String disk,
+                @Parameters(paramLabel = "DISK", description = DISK) String disk,
                 @Option(names = "--off", description = "Turn it off.") boolean off)
                 throws AdminFailure {
-            return tell(off ? "DELETE" : "PUT", "disks", idOf(disk), "locate");
+            return tell(off ? "DELETE" : "PUT", "disks", disk, "locate");
         }
 
         @Command(name = "drain", description = "Move a disk's data to other disks, and place no new data on it.")
         int drain(
-                @Parameters(paramLabel = "DISK", description = ID_OR_PATH) String disk,
+                @Parameters(paramLabel = "DISK", description = DISK) String disk,
                 @Option(names = "--force", description = FORCE_DRAIN) boolean force)
                 throws AdminFailure {
-            tellForced(force, "POST", "disks", idOf(disk), "drain");
+            tellForced(force, "POST", "disks", disk, "drain");
             return drainHasBegun(admin, "'coffer admin disk drains' shows its progress.");
         }
 
@@ -192,15 +192,14 @@ final class NodeCommand {
         }
 
         @Command(name = "undrain", description = "Cancel a drain, and return the disk to service.")
-        int undrain(@Parameters(paramLabel = "DISK", description = ID_OR_PATH) String disk) throws AdminFailure {
-            return tell("POST", "disks", idOf(disk), "undrain");
+        int undrain(@Parameters(paramLabel = "DISK", description = DISK) String disk) throws AdminFailure {
+            return tell("POST", "disks", disk, "undrain");
         }
 
         @Command(
                 name = "replace",
                 description = "Declare a disk permanently lost, so that a new disk can take its path.")
-        int replace(@Parameters(paramLabel = "DISK", description = "The id of the lost disk.") String disk)
-                throws AdminFailure {
+        int replace(@Parameters(paramLabel = "DISK", description = DISK) String disk) throws AdminFailure {
             return tell("POST", "disks", disk, "replace");
         }
 
@@ -208,7 +207,7 @@ final class NodeCommand {
                 name = "adopt",
                 description = "Assign disks and their data to the dataserver on which they are now mounted.")
         int adopt(
-                @Parameters(paramLabel = "DISK", arity = "1..*", description = "The id of a disk.") List<String> disks,
+                @Parameters(paramLabel = "DISK", arity = "1..*", description = DISK) List<String> disks,
                 @Option(
                                 names = "--node",
                                 required = true,
@@ -225,39 +224,8 @@ final class NodeCommand {
         @Command(
                 name = "remove",
                 description = "Remove a drained or permanently lost disk that no volume uses any more.")
-        int remove(@Parameters(paramLabel = "DISK", description = ID_OR_PATH) String disk) throws AdminFailure {
-            return tell("DELETE", "disks", idOf(disk));
-        }
-
-        /** Not for {@code replace} and {@code adopt}: their disks have left their paths, which other disks may have now. */
-        private String idOf(String disk) throws AdminFailure {
-            if (!disk.contains("/")) {
-                return disk;
-            }
-            List<JsonNode> found;
-            try (AdminClient client = admin.client()) {
-                found = client.list(Map.of(), "disks")
-                        .valueStream()
-                        .filter(listed -> isAt(listed, disk))
-                        .toList();
-            }
-            if (found.isEmpty()) {
-                throw new AdminFailure(
-                        "no disk has the path '" + disk + "'; 'coffer admin disk list' shows the paths and ids");
-            }
-            if (found.size() > 1) {
-                throw new AdminFailure(found.size() + " disks have the path '" + disk
-                        + "': write NODE:PATH, or an id from 'coffer admin disk list'");
-            }
-            return found.getFirst().path("diskId").asString();
-        }
-
-        /** A single-node deployment keeps its chunks in the subdirectory {@code disk} of each configured path. */
-        private static boolean isAt(JsonNode listed, String typed) {
-            String path = listed.path("path").asString("");
-            List<String> names = List.of(path, listed.path("node").asString("") + ":" + path);
-            String plain = typed.replaceFirst("/+$", "");
-            return !path.isEmpty() && (names.contains(plain) || names.contains(plain + "/disk"));
+        int remove(@Parameters(paramLabel = "DISK", description = DISK) String disk) throws AdminFailure {
+            return tell("DELETE", "disks", disk);
         }
     }
 }

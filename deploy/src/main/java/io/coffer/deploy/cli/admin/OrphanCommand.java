@@ -16,7 +16,7 @@ final class OrphanCommand extends Noun {
     }
 
     @Command(name = "delete", description = "Delete the orphan chunks now listed for a disk. This cannot be undone.")
-    int delete(@Parameters(paramLabel = "DISK", description = "The disk's id.") String disk) throws AdminFailure {
+    int delete(@Parameters(paramLabel = "DISK", description = NodeCommand.DISK) String disk) throws AdminFailure {
         return tell("DELETE", "orphans", disk);
     }
 }

@@ -339,25 +339,15 @@ final class AdminCommandTest extends AdminCommandFixture {
 
     @Test
     void aPathInsteadOfAnIdIsRefused() {
-        assertThat(run("disk", "replace", "/disks/1")).isEqualTo(1);
+        assertThat(run("node", "remove", "/disks/1")).isEqualTo(1);
         assertThat(err.toString()).startsWith("'/disks/1' is not a name or an id");
         assertThat(requests).isEmpty();
     }
 
     @Test
-    void aDiskIsDrainedByItsPathOnlyIfNoOtherHasThatPath() {
-        answers.put("GET /v1/disks", """
-                {"items": [{"diskId": "a", "node": "n1", "path": "/d1"}, {"diskId": "b", "node": "n2", "path": "/d1"},
-                  {"diskId": "c", "node": "n2", "path": "/d2/disk"}, {"diskId": "lost", "node": "n2", "path": ""}]}""");
-        assertThat(run("disk", "drain", "/d1")).isEqualTo(1);
-        assertThat(run("disk", "remove", "/")).isEqualTo(1);
-        assertThat(err.toString()).contains("2 disks have the path '/d1'", "no disk has the path '/'");
-        assertThat(run("disk", "drain", "n2:/d1")).isZero();
-        assertThat(run("disk", "undrain", "/d2/")).isZero();
-        assertThat(requests)
-                .filteredOn(request -> !request.startsWith("GET"))
-                .map(String::strip)
-                .containsExactly("POST /v1/disks/b/drain", "POST /v1/disks/c/undrain");
+    void theServerResolvesTheNameOfADisk() {
+        assertThat(run("disk", "replace", "n2:/d1")).isZero();
+        assertThat(requests).map(String::strip).containsExactly("POST /v1/disks/n2%3A/d1/replace");
     }
 
     @Test

@@ -203,7 +203,7 @@ public final class AdminService implements ExchangeHandler {
                         StandardCharsets.UTF_8.encode(said.get().text()));
             }
         }
-        List<String> segments = RouteTable.segments(request.path());
+        List<String> segments = routes.segments(request.path());
         Optional<Route> found = routes.find(head.method(), segments);
         found.ifPresent(route -> audit.routed(route, segments));
         long now = parts.clock().millis();

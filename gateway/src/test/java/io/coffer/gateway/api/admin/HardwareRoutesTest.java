@@ -71,6 +71,10 @@ final class HardwareRoutesTest extends AdminFixture {
         }
     }
 
+    private static String locate(String disk) {
+        return "/v1/disks/" + disk.replace("/", "%2F") + "/locate";
+    }
+
     private JsonNode first(String list) {
         return ok("GET", "/v1/" + list, "").at("/items/0");
     }
@@ -87,6 +91,36 @@ final class HardwareRoutesTest extends AdminFixture {
 
     private static DriveHealth failing(Drive drive) {
         return new DriveHealth(drive, Condition.FAILING, "it is worn", 1, OptionalInt.empty(), List.of(), false);
+    }
+
+    @Test
+    void aDiskIsNamedByItsHostAndPathOrByItsSerialNumber() {
+        List<String> names = List.of("data:/disks/1", "s/r/data:/disks/1/", "/disks/1", "Z1Z0");
+        names.forEach(name -> done(run("PUT", locate(name), "")));
+        done(run("DELETE", locate("data:/disks/1"), ""));
+        assertThat(leds).hasSize(names.size() + 1).endsWith("Z1Z0 true", "Z1Z0 false");
+        for (String name : List.of("other:/disks/1", "data:/disks", "data:", "/", "Z1Z")) {
+            refused(run("PUT", locate(name), ""), 404, "NoSuchDisk");
+        }
+    }
+
+    @Test
+    void aPathOfSeveralHostsIsRefusedAndThatOfAFailedDiskAndItsSuccessorIsNot() {
+        NodeId other = new NodeId(new UUID(0, 2));
+        DiskId failed = new DiskId(new UUID(1, 3));
+        group.given()
+                .map(ClusterMap.of(
+                        group.map().revision() + 1,
+                        List.of(new Node(NODE, "s/r/a", "a:1"), new Node(other, "s/r/b", "b:1")),
+                        List.of(
+                                new Disk(DISK, NODE, "/d", Disk.State.HEALTHY, 1000, 900),
+                                new Disk(failed, NODE, "/d", Disk.State.FAILED, 1000, 900),
+                                new Disk(new DiskId(new UUID(1, 2)), other, "/d", Disk.State.HEALTHY, 1000, 900)),
+                        List.of()));
+        refused(run("DELETE", "/v1/disks/%2Fd", ""), 400, "InvalidArgument");
+        done(run("PUT", locate("a:/d"), ""));
+        done(run("DELETE", "/v1/disks/a:%2Fd", ""));
+        assertThat(group.map().disks()).hasSize(2).doesNotContainKey(failed);
     }
 
     @Test

@@ -49,7 +49,9 @@ public final class ClusterRoutes {
             ClusterHealth health,
             Tiers tiers) {
         BackupOperations backups = new BackupOperations(parts, backupJobs);
-        OrphanOperations orphans = new OrphanOperations(parts.metadata());
+        HardwareNames names = new HardwareNames(health.hardware());
+        OrphanOperations orphans = new OrphanOperations(parts.metadata(), names);
+        DrainOperations drains = new DrainOperations(parts, own.copied(), names);
         DiskOperations disks = new DiskOperations(parts.metadata(), parts.disks(), health.hardware());
         ClusterOperations cluster = new ClusterOperations(parts, disks, health, own.readiness(), own.version());
         return Stream.of(
@@ -58,7 +60,7 @@ public final class ClusterRoutes {
                         nodes(cluster, new MetaserverOperations(parts)),
                         tokens(new TokenOperations(parts, own.authenticator(), own.authority())),
                         disks(disks, orphans),
-                        DrainRoutes.of(parts, own.copied()),
+                        DrainRoutes.of(parts, drains),
                         new HardwareOperations(parts, health).routes(),
                         new LostVolumeOperations(parts, verifier).routes(),
                         new VerificationOperations(verifier).routes(),

@@ -38,6 +38,7 @@ final class DiskOperations {
     private final MetadataService metadata;
     private final Function<NodeId, Optional<List<DiskStatus>>> statuses;
     private final HardwareInventory hardware;
+    private final HardwareNames names;
 
     /** @param statuses asks a node for the status of its disks; empty if it does not answer */
     DiskOperations(
@@ -45,6 +46,7 @@ final class DiskOperations {
             Function<NodeId, Optional<List<DiskStatus>>> statuses,
             HardwareInventory hardware) {
         this.hardware = hardware;
+        this.names = new HardwareNames(hardware);
         this.metadata = metadata;
         this.statuses = statuses;
     }
@@ -155,7 +157,7 @@ final class DiskOperations {
      */
     void replace(AdminRequest request) throws AdminException, RefusedException, RequestException {
         ClusterMap map = map();
-        Disk lost = disk(map, request);
+        Disk lost = names.failedDisk(map, request.path("disk"));
         if (!mayBeLost(map, lost)) {
             throw new AdminException(
                     409,
@@ -182,7 +184,7 @@ final class DiskOperations {
     /** Gives a disk to the dataserver at which it is mounted now. */
     void adopt(AdminRequest request) throws AdminException, RefusedException, RequestException {
         ClusterMap map = map();
-        DiskId disk = disk(map, request).id();
+        DiskId disk = names.failedDisk(map, request.path("disk")).id();
         String named = request.required("node");
         // Before the node is looked up: a dataserver that could adopt nothing is not on the map yet.
         if (!metadata.hasReached(KnownVersions.RELEASE_0_3)) {
@@ -194,15 +196,6 @@ final class DiskOperations {
         }
         NodeId node = ClusterOperations.node(map, named).id();
         metadata.submit(new NodeCommand.ReassignDisk(disk, node));
-    }
-
-    static Disk disk(ClusterMap map, AdminRequest request) throws AdminException {
-        String named = request.path("disk");
-        return map.disks().values().stream()
-                .filter(disk -> disk.id().toString().equals(named))
-                .findFirst()
-                .orElseThrow(() -> new AdminException(
-                        404, "NoSuchDisk", "there is no disk '" + named + "'; 'coffer admin disk list' shows the ids"));
     }
 
     private ClusterMap map() throws RefusedException, RequestException {

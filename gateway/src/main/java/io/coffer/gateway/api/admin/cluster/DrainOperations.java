@@ -30,8 +30,10 @@ final class DrainOperations {
     private final MetadataService metadata;
     private final AdminParts parts;
     private final BooleanSupplier copied;
+    private final HardwareNames names;
 
-    DrainOperations(AdminParts parts, BooleanSupplier copied) {
+    DrainOperations(AdminParts parts, BooleanSupplier copied, HardwareNames names) {
+        this.names = names;
         this.metadata = parts.metadata();
         this.parts = parts;
         this.copied = copied;
@@ -109,7 +111,7 @@ final class DrainOperations {
     void drainDisk(AdminRequest request) throws AdminException, RefusedException, RequestException {
         boolean force = request.switchedOn("force");
         ClusterMap map = map();
-        Disk disk = DiskOperations.disk(map, request);
+        Disk disk = names.disk(map, request.path("disk"));
         metadata.requireVersion(KnownVersions.RELEASE_0_3, "Drains of single disks");
         if (!force && !map.isDraining(disk.id()) && disk.isInUse(map.nodes().get(disk.node()))) {
             requireFinishable(
@@ -120,7 +122,7 @@ final class DrainOperations {
 
     void undrainDisk(AdminRequest request) throws AdminException, RefusedException, RequestException {
         ClusterMap map = map();
-        Disk disk = DiskOperations.disk(map, request);
+        Disk disk = names.disk(map, request.path("disk"));
         if (disk.draining()) {
             metadata.submit(new NodeCommand.SetDiskDraining(disk.id(), false));
         } else if (map.isDraining(disk.id())) {
@@ -162,7 +164,7 @@ final class DrainOperations {
     /** The rule of the command proves that no volume uses the disk. It cannot know about the copies of the metadata. */
     void removeDisk(AdminRequest request) throws AdminException, RefusedException, RequestException {
         ClusterMap map = map();
-        Disk disk = DiskOperations.disk(map, request);
+        Disk disk = names.failedDisk(map, request.path("disk"));
         if (disk.draining()) {
             int left = volumesOn(map, disk).size();
             Optional<String> need = left > 0

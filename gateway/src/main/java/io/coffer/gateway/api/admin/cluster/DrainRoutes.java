@@ -8,14 +8,12 @@ import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 
 /** The routes that take disks and nodes out of service, permanently or for a time. */
 final class DrainRoutes {
     private DrainRoutes() {}
 
-    static List<Route> of(AdminParts parts, BooleanSupplier copied) {
-        DrainOperations drains = new DrainOperations(parts, copied);
+    static List<Route> of(AdminParts parts, DrainOperations drains) {
         MaintenanceOperations maintenance = new MaintenanceOperations(parts);
         Field force = Field.flag("force", "Begins a drain that cannot finish with the present hardware.");
         return List.of(

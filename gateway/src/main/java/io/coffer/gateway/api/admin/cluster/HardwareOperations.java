@@ -148,7 +148,7 @@ final class HardwareOperations {
 
     private void locate(AdminRequest request, boolean on) throws AdminException, RefusedException, RequestException {
         ClusterMap map = map();
-        Disk disk = DiskOperations.disk(map, request);
+        Disk disk = new HardwareNames(hardware).disk(map, request.path("disk"));
         Drive drive = hardware.survey(map, disk.node()::equals)
                 .getOrDefault(disk.node(), HardwareReport.NONE)
                 .disks()

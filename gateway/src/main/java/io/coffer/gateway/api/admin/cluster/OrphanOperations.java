@@ -20,9 +20,11 @@ import java.util.List;
 /** Orphaned chunks that wait for an operator's approval, in the admin interface. Thread-safe. */
 final class OrphanOperations {
     private final MetadataService metadata;
+    private final HardwareNames names;
     private final NamedValue<HeldOrphans, RequestException> orphans;
 
-    OrphanOperations(MetadataService metadata) {
+    OrphanOperations(MetadataService metadata, HardwareNames names) {
+        this.names = names;
         this.metadata = metadata;
         this.orphans = new NamedValue<>(
                 metadata, ValueNames.HELD_ORPHANS, HeldOrphans.NONE, HeldOrphans::decode, HeldOrphans::encode);
@@ -66,7 +68,22 @@ final class OrphanOperations {
 
     /** Approves the deletion of the orphans that are held on a disk, once. */
     void delete(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        orphans.rewrite(held -> allow(held, request.path("disk")));
+        String disk = idOf(request.path("disk"));
+        orphans.rewrite(held -> allow(held, disk));
+    }
+
+    /** Orphans may still be held for the id of a disk that has left the map. */
+    private String idOf(String named) throws AdminException, RefusedException, RequestException {
+        try {
+            return names.disk(metadata.query(new ClusterQuery.GetClusterMap()).map(), named)
+                    .id()
+                    .toString();
+        } catch (AdminException e) {
+            if (e.status() != 404) {
+                throw e;
+            }
+            return named;
+        }
     }
 
     private static HeldOrphans allow(HeldOrphans held, String named) throws AdminException {

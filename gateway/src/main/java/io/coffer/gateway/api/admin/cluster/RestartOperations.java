@@ -1,8 +1,7 @@
 package io.coffer.gateway.api.admin.cluster;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.FailureDomain;
-import io.coffer.common.cluster.FailureDomains;
+import io.coffer.common.cluster.Host;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.RefusedException;
@@ -17,10 +16,7 @@ import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.error.RequestException;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Tells which hosts may be restarted now. A host consists of all nodes that have the same location. Thread-safe. */
 final class RestartOperations {
@@ -62,7 +58,7 @@ final class RestartOperations {
                 .map(nodes -> {
                     RestartCheck.Result result = RestartCheck.of(map, nodes, silent, configured);
                     return new ListedRestart(
-                            host(nodes.getFirst()),
+                            Host.locationOf(nodes.getFirst()),
                             nodes.stream().map(Node::label).sorted().toList(),
                             result.verdict().name(),
                             result.reasons());
@@ -77,29 +73,8 @@ final class RestartOperations {
             }
             return List.of(List.of(ClusterOperations.node(map, node)));
         }
-        Map<String, List<Node>> hosts = map.nodes().values().stream()
-                .collect(Collectors.groupingBy(RestartOperations::host, TreeMap::new, Collectors.toList()));
-        if (!host.isEmpty()) {
-            hosts.values().removeIf(nodes -> nodes.stream().noneMatch(one -> isOn(map, one, host)));
-            if (hosts.isEmpty()) {
-                throw new AdminException(
-                        404, "NoSuchHost", "there is no host '" + host + "'; 'coffer admin upgrade next' lists them");
-            }
-            if (hosts.size() > 1) {
-                throw AdminException.invalid(
-                        "'" + host + "' fits several hosts; give one of " + String.join(", ", hosts.keySet()));
-            }
-        }
-        return List.copyOf(hosts.values());
-    }
-
-    private static boolean isOn(ClusterMap map, Node node, String host) {
-        return ("/" + host(node)).endsWith("/" + host)
-                || node.label().equals(host)
-                || ClusterJson.nameOrServer(map, node.id()).equals(host);
-    }
-
-    private static String host(Node node) {
-        return FailureDomains.name(FailureDomain.HOST, node);
+        return host.isEmpty()
+                ? Host.allOf(map).stream().map(Host::nodes).toList()
+                : List.of(HardwareNames.host(map, host).nodes());
     }
 }

@@ -1,13 +1,17 @@
 package io.coffer.gateway.api.admin.route;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** All routes of the admin interface. No request matches two of them. Immutable. */
 public final class RouteTable {
     private static final String PREFIX = "/v1/";
+    private static final List<String> WITH_SLASHES = List.of("{disk}", "{host}");
 
     private final List<Route> routes;
 
@@ -39,9 +43,32 @@ public final class RouteTable {
         return routes;
     }
 
-    /** The segments behind {@code /v1} of a decoded path; none if it is elsewhere. */
-    public static List<String> segments(String path) {
-        return path.startsWith(PREFIX) ? List.of(path.substring(PREFIX.length()).split("/", -1)) : List.of();
+    /**
+     * The segments behind {@code /v1} of a decoded path; none if it is elsewhere. The name of a disk or host is one segment, even if it contains
+     * slashes.
+     */
+    public List<String> segments(String path) {
+        List<String> plain = path.startsWith(PREFIX)
+                ? List.of(path.substring(PREFIX.length()).split("/", -1))
+                : List.of();
+        if (routes.stream().anyMatch(route -> route.isAt(plain))) {
+            return plain;
+        }
+        return routes.stream()
+                .filter(route -> route.pattern().size() > 1 && route.pattern().size() < plain.size())
+                .filter(route -> WITH_SLASHES.contains(route.pattern().get(1)))
+                .flatMap(route ->
+                        Stream.of(joinName(plain, route.pattern().size())).filter(route::isAt))
+                .max(Comparator.comparingInt(List::size))
+                .orElse(plain);
+    }
+
+    /** Shortens a path to a number of segments, by joining the second one with its followers. */
+    private static List<String> joinName(List<String> plain, int size) {
+        int end = plain.size() - size + 2;
+        List<String> joined = new ArrayList<>(List.of(plain.getFirst(), String.join("/", plain.subList(1, end))));
+        joined.addAll(plain.subList(end, plain.size()));
+        return joined;
     }
 
     /** The route of a request; empty if there is none. */
