@@ -42,6 +42,7 @@ public enum JobKind {
     GROUP_VERSIONS(Ownership.LEADER, Pause.REFUSED, "", "Raises metadata groups to the cluster version."),
     HARDWARE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Reads the drives and sensors of a dataserver's host."),
     HISTORY(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the requests and the capacity of each minute."),
+    HOST_KEY(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Keeps the admin key of a metaserver's host."),
     IDENTITY_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Follows changes to keys, users and policies."),
     INVENTORY(Ownership.SHARE, Pause.ALLOWED, "", "Writes the inventory reports of buckets."),
     JOB_LATENESS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Measures the lateness of the jobs of a process."),

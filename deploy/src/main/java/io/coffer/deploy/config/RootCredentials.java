@@ -32,6 +32,9 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
 
     public static final String FILE = "root";
 
+    /** The file beside it in which a metaserver keeps the key of its host. */
+    public static final String HOST_FILE = "host";
+
     /** Where MinIO has them; taken where ours aren't set, so that what was made for MinIO starts as it is. */
     private static final Variables OF_MINIO = new Variables(MINIO_ACCESS_VARIABLE, MINIO_SECRET_VARIABLE);
 
@@ -156,6 +159,11 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
         return Optional.empty();
     }
 
+    /** The key of the host in a metaserver's directory of keys; empty if it is missing or damaged. */
+    public static Optional<RootCredentials> ofHost(FileSystem keys) throws IOException {
+        return keys.exists(HOST_FILE) ? parse(keys.readSmall(HOST_FILE, MAX_FILE_BYTES)) : Optional.empty();
+    }
+
     private static Optional<RootCredentials> read(FileSystem keys) throws IOException, StartException {
         if (!keys.exists(FILE)) {
             return Optional.empty();
@@ -186,8 +194,12 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
 
     /** Keeps the pair in a directory of keys. */
     public void save(FileSystem keys) throws IOException {
+        save(keys, FILE);
+    }
+
+    public void save(FileSystem keys, String file) throws IOException {
         String content = "access-key: " + accessKey + "\nsecret-key: " + secretKey + "\n";
-        keys.replace(FILE, content.getBytes(StandardCharsets.UTF_8));
+        keys.replace(file, content.getBytes(StandardCharsets.UTF_8));
     }
 
     /**

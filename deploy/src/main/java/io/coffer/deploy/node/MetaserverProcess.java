@@ -136,6 +136,9 @@ public final class MetaserverProcess implements RoleProcess {
                     node.gatewayParts(stores, map, policy, RootKeys.NONE),
                     new GatewayRole.Health(() -> MetaserverRole.notReady(meta), () -> true));
             this.made = rootKey(node, gateway.gateway(), metadata, environment.variables(), random);
+            HostKey hostKey = new HostKey(
+                    node.node(reachedAt, raft), node.keys(), gateway.gateway().accounts(), random);
+            resources.add(context.scheduler().start(hostKey.begin()));
             MetaserverRole role = new MetaserverRole(context, meta, map);
             role.startJobs(
                     stores,

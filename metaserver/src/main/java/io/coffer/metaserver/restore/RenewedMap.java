@@ -11,6 +11,7 @@ import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.metaserver.state.account.AccessKeyRules;
 import io.coffer.metaserver.state.cluster.ClusterRows;
 import io.coffer.metaserver.state.cluster.DiskReport;
 import io.coffer.metaserver.store.Transaction;
@@ -39,6 +40,7 @@ final class RenewedMap {
                 tx.delete(ClusterRows.NODES, ClusterRows.node(node.id()));
             }
             if (node.role() == Node.Role.METASERVER) {
+                AccessKeyRules.deleteOfHost(tx, node.id());
                 tx.put(
                         ClusterRows.REMOVED_NODES,
                         ClusterRows.removedNode(node.id()),

@@ -19,6 +19,7 @@ import io.coffer.common.metadata.rewrite.ConversionCommand;
 import io.coffer.common.metadata.split.LayoutCommand;
 import io.coffer.common.metadata.usage.UsageCommand;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.account.AccessKeyRules;
 import io.coffer.metaserver.state.account.AccountIndexes;
 import io.coffer.metaserver.state.account.AccountRules;
 import io.coffer.metaserver.state.account.ChangeLog;
@@ -64,6 +65,11 @@ public final class SystemGroupRules implements GroupRules {
             case SetRates c -> RateRules.apply(tx, c);
             case QuotaCommand<?> c -> QuotaRules.apply(tx, stamp, c);
             case UsageCommand<?> c -> UsageRules.apply(tx, stamp, c);
+            case NodeCommand.RemoveNode c -> {
+                Reply done = NodeRules.apply(tx, map, stamp, c);
+                AccessKeyRules.deleteOfHost(tx, c.node());
+                yield done;
+            }
             case NodeCommand<?> c -> NodeRules.apply(tx, map, stamp, c);
             case VolumeCommand<?> c -> VolumeRules.apply(tx, stamp, c);
             default -> throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a command of the system group");

@@ -3,6 +3,7 @@ package io.coffer.common.metadata.account;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.id.NodeId;
 import io.coffer.proto.metadata.ValueMessages;
 import java.nio.ByteBuffer;
 
@@ -31,6 +32,11 @@ public record AccessKey(
 
     /** The description of the key that a pairing makes. It belongs to its site, and ends with the pairing. */
     public static final String PAIR_KEY = "the other site of the pair";
+
+    /** The ids of the keys of hosts begin with this and the host's name, so that every log of a request names the host. */
+    public static final String HOST_KEY_ID = "root@";
+
+    private static final String HOST_KEY = "root on the host of the metaserver ";
 
     /**
      * The last time that the key got a new secret.
@@ -78,6 +84,16 @@ public record AccessKey(
     /** Whether a key of the root account is the one that the other site of a pair signs with. The caller checks the account. */
     public boolean isPairKey() {
         return description.equals(PAIR_KEY);
+    }
+
+    /** The description of the key with which root on a metaserver's host manages the cluster. */
+    public static String hostKeyOf(NodeId metaserver) {
+        return HOST_KEY + metaserver;
+    }
+
+    /** Whether it is the key of a host. It belongs to its site, and ends with its metaserver. */
+    public boolean isHostKey() {
+        return user.isEmpty() && accessKey.startsWith(HOST_KEY_ID) && description.startsWith(HOST_KEY);
     }
 
     @Override

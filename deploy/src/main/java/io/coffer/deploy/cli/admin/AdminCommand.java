@@ -348,7 +348,7 @@ public final class AdminCommand implements Callable<Integer> {
             Optional<RootCredentials> kept = NearbyStore.credentials(working, address);
             Optional<HostDefaults> host = hostDefaults();
             if (kept.isEmpty() && host.isPresent()) {
-                kept = host.get().rootKey();
+                kept = host.get().key();
             }
             found = kept.isPresent()
                     ? new AdminCredentials(kept.get().accessKey(), kept.get().secretKey(), "")
@@ -360,7 +360,8 @@ public final class AdminCommand implements Callable<Integer> {
     private void require(String value, String name, String variable) {
         if (value.isEmpty()) {
             String where = hostDefaults().isPresent()
-                    ? "The root key pair is in /var/lib/coffer/metaserver/keys/root on the first host, where commands of the user root find it"
+                    ? "Root on a host with a metaserver needs no key, once the upgrade to release 0.4.0 is finished."
+                            + " There, 'coffer admin key create --account root' makes one for other hosts and users"
                     : "A store of one process keeps the pair that it made in the file keys/root of its directory,"
                             + " where it is found by commands that run in that directory, or in the one above if no other store is there";
             throw new ParameterException(spec.commandLine(), "Give " + name + ", or set " + variable + ". " + where);

@@ -15,12 +15,16 @@ import java.util.Properties;
  * configuration, because loading that would take longer than the rest of a command.
  *
  * @param ca the file of certificates to trust; empty for those of the JDK
- * @param keyDirectory the directory that has the root account's key pair in {@code keys/root}; may be empty
+ * @param keyDirectory the directory of the host's metaserver, which has the keys
  */
 public record HostDefaults(String address, String ca, String keyDirectory) {
     public static final String DIRECTORY = "/etc/coffer";
     public static final String FILE = "admin.properties";
 
+    /** The directory of a metaserver, relative to the root of the file system. */
+    private static final String METASERVER = "var/lib/coffer/metaserver";
+
+    private static final String METASERVER_ADMIN = "http://127.0.0.1:9102";
     private static final int MAX_BYTES = 1 << 16;
 
     /** Empty if the directory has no such file that the caller may read. */
@@ -35,10 +39,16 @@ public record HostDefaults(String address, String ca, String keyDirectory) {
         } catch (IOException | IllegalArgumentException e) {
             throw new IllegalStateException("can't read " + new File(directory, FILE) + ": " + e.getMessage(), e);
         }
+        // Release 0.3.0 left the directory empty on a joining host, and the address on a host without a gateway.
+        String named = values.getProperty("key-directory", "").strip();
+        File keys = named.isEmpty()
+                ? new File(directory.getAbsolutePath().replaceFirst(DIRECTORY + "$", "") + "/" + METASERVER)
+                : new File(named);
+        String address = values.getProperty("address", "").strip();
         return Optional.of(new HostDefaults(
-                values.getProperty("address", "").strip(),
+                address.isEmpty() && keys.isDirectory() ? METASERVER_ADMIN : address,
                 values.getProperty("ca", "").strip(),
-                values.getProperty("key-directory", "").strip()));
+                keys.getPath()));
     }
 
     /** The content of the file. */
@@ -47,16 +57,18 @@ public record HostDefaults(String address, String ca, String keyDirectory) {
                 .formatted(address, ca, keyDirectory);
     }
 
-    /** Empty if the host has none, or if the caller may not read it. */
-    Optional<RootCredentials> rootKey() throws AdminFailure {
-        if (keyDirectory.isEmpty()
-                || !new File(keyDirectory, RootCredentials.KEYS + "/" + RootCredentials.FILE).canRead()) {
-            return Optional.empty();
-        }
+    /** The key of this host, or else the root account's pair. Empty if the host has neither, or if the caller may not read them. */
+    Optional<RootCredentials> key() throws AdminFailure {
+        File keys = new File(keyDirectory, RootCredentials.KEYS);
         try {
-            return RootCredentials.keptIn(keyDirectory);
-        } catch (StartException e) {
-            throw new AdminFailure(String.valueOf(e.getMessage()));
+            Optional<RootCredentials> own = new File(keys, RootCredentials.HOST_FILE).canRead()
+                    ? RootCredentials.ofHost(RealFileSystem.portable(keys.getPath()))
+                    : Optional.empty();
+            return own.isEmpty() && new File(keys, RootCredentials.FILE).canRead()
+                    ? RootCredentials.keptIn(keyDirectory)
+                    : own;
+        } catch (IOException | StartException e) {
+            throw new AdminFailure("can't read the key in " + keys + ": " + e.getMessage());
         }
     }
 }

@@ -47,6 +47,11 @@ final class Dialogue {
         }
     }
 
+    /** Whether a person answers the questions. */
+    boolean asks() {
+        return questions.isPresent();
+    }
+
     void say(String line) {
         if (!json) {
             out.println(line);

@@ -25,6 +25,9 @@ final class DiskSurvey {
     /** Paths that need no quoting in a unit or in fstab. */
     private static final Pattern PLAIN_PATH = Pattern.compile("(/[A-Za-z0-9_.-]+)+");
 
+    /** Stands for the serial numbers of all blank disks. */
+    private static final String ALL = "all";
+
     enum Action {
         LEAVE,
         TAKE,
@@ -56,7 +59,7 @@ final class DiskSurvey {
     List<Verdict> decide(List<String> named, List<String> format, List<String> wipe)
             throws SetupException, IOException {
         List<String> serials =
-                Stream.concat(format.stream(), wipe.stream()).distinct().toList();
+                Stream.concat(expand(format).stream(), wipe.stream()).distinct().toList();
         for (String serial : serials) {
             DiskFormatter.find(devices, serial);
         }
@@ -104,6 +107,26 @@ final class DiskSurvey {
                 && verdict.action == Action.LEAVE
                 && verdict.directory.filter(occupied::contains).isPresent());
         return verdicts;
+    }
+
+    /** Replaces {@link #ALL} with the blank disks, and with those that an interrupted run has formatted. */
+    private List<String> expand(List<String> format) throws SetupException, IOException {
+        if (!format.contains(ALL)) {
+            return format;
+        }
+        List<String> serials = new ArrayList<>(format);
+        serials.removeIf(ALL::equals);
+        for (BlockDevice device : devices) {
+            if (!device.serial().isEmpty()
+                    && !device.readOnly()
+                    && (device.isBlank() || formatter.hasFormatted(device))) {
+                serials.add(device.serial());
+            }
+        }
+        if (serials.isEmpty()) {
+            throw new SetupException("no blank disk has a serial number; --dry-run lists the disks");
+        }
+        return serials;
     }
 
     private List<Path> conventional() throws IOException {

@@ -39,6 +39,9 @@ abstract class HostCommand implements Callable<Integer> {
     private static final Pattern LOCATION = Pattern.compile("[A-Za-z0-9._-]{1,63}(/[A-Za-z0-9._-]{1,63}){2}");
     private static final Pattern LISTEN = Pattern.compile("[0-9A-Fa-f.:]{2,45}");
 
+    static final String MANAGING =
+            "Root on this host, as on every host with a metaserver, manages the cluster without a key: try 'coffer admin status'.";
+
     final Machine machine;
     final HostFiles files;
     private final NodeService service;
@@ -99,7 +102,7 @@ abstract class HostCommand implements Callable<Integer> {
             names = "--format",
             paramLabel = "SERIAL",
             split = ",",
-            description = "Format, mount and use the blank disk with this serial number.")
+            description = "Format, mount and use the blank disk with this serial number, or 'all' of them.")
     private List<String> format = new ArrayList<>();
 
     @Option(
@@ -332,18 +335,26 @@ abstract class HostCommand implements Callable<Integer> {
                 && verdicts.stream()
                         .flatMap(verdict -> verdict.device().stream())
                         .anyMatch(disk -> disk.isBlank() && !disk.serial().isEmpty())) {
+            boolean needed = dialogue.asks()
+                    && verdicts.stream().allMatch(verdict -> verdict.action() == DiskSurvey.Action.LEAVE);
             List<DiskSurvey.Verdict> revised = dialogue.ask(
                     "",
-                    "Serial numbers of the blank disks to format, separated by commas (none if empty)",
+                    "Serial numbers of the blank disks to format, separated by commas, or 'all'"
+                            + (needed ? "" : " (none if empty)"),
                     "",
-                    reply -> reply.isEmpty()
-                            ? List.of()
-                            : survey.decide(
-                                    answers.disks(),
-                                    Stream.of(reply.split(",", -1))
-                                            .map(String::strip)
-                                            .toList(),
-                                    List.of()));
+                    reply -> {
+                        if (reply.isEmpty() && needed) {
+                            throw new SetupException("this host has no other disk, so name at least one");
+                        }
+                        return reply.isEmpty()
+                                ? List.of()
+                                : survey.decide(
+                                        answers.disks(),
+                                        Stream.of(reply.split(",", -1))
+                                                .map(String::strip)
+                                                .toList(),
+                                        List.of());
+                    });
             if (!revised.isEmpty()) {
                 verdicts = revised;
                 dialogue.disks(verdicts);

@@ -140,10 +140,13 @@ final class HostFiles {
                 unitSection(plan.directories()),
                 "rw-r--r--");
         boolean gateway = plan.runs(Node.Role.GATEWAY);
+        boolean metaserver = plan.runs(Node.Role.METASERVER);
+        String withoutGateway =
+                metaserver ? "http://" + HostPlan.loopback(plan.ports().metaserverAdmin()) : "";
         HostDefaults defaults = new HostDefaults(
-                gateway ? "https://" + plan.reachedAt(plan.ports().console()) : "",
+                gateway ? "https://" + plan.reachedAt(plan.ports().console()) : withoutGateway,
                 authority().toString(),
-                protection.isPresent() ? directory(Node.Role.METASERVER).toString() : "");
+                metaserver ? directory(Node.Role.METASERVER).toString() : "");
         write(etc.resolve(HostDefaults.FILE), defaults.text(), "rw-r--r--");
         write(configuration(), yaml(plan, metaservers, protection), "rw-r--r--");
     }

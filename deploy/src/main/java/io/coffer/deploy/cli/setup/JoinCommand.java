@@ -72,7 +72,7 @@ public final class JoinCommand extends HostCommand {
         return givenLine()
                 .orElseThrow(
                         () -> new IllegalArgumentException(
-                                "the join line is missing; 'coffer admin token create --role host --bare' prints one on the first host"));
+                                "the join line is missing; 'coffer admin token create --role host --bare' prints one on a host with a metaserver"));
     }
 
     @Override
@@ -147,6 +147,9 @@ public final class JoinCommand extends HostCommand {
 
     @Override
     void conclude(CombinedConfig config, Optional<String> authority, Dialogue dialogue) {
-        dialogue.say("\n'coffer admin status' on the first host shows the state of the cluster.");
+        dialogue.say(
+                config.process().roles().contains(Node.Role.METASERVER)
+                        ? "\n" + MANAGING
+                        : "\n'coffer admin status', as root on a host with a metaserver, shows the state of the cluster.");
     }
 }

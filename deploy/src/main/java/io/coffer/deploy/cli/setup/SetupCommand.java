@@ -131,6 +131,7 @@ public final class SetupCommand extends HostCommand {
     void conclude(CombinedConfig config, Optional<String> authority, Dialogue dialogue)
             throws SetupException, StartException, IOException, GeneralSecurityException {
         dialogue.fact("rootKeyFile", "Root key", files.rootKey().toString());
+        dialogue.say("\n" + MANAGING);
         if (authority.isEmpty()) {
             dialogue.say("\n'" + NEW_LINE + "' prints a line for further hosts.");
             return;

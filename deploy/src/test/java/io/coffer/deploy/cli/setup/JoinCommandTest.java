@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,8 @@ final class JoinCommandTest {
                                     first.admin("node", "list").out().lines().filter(node -> node.contains(" UP ")))
                             .hasSize(6));
 
+            rootManagesTheClusterWithoutAKey(first, second);
+
             Map<Path, Object> ofFirst = first.configuration();
             Map<Path, Object> ofSecond = second.configuration();
             assertThat(succeed(first.setup("--yes", "--json")).path("changed").asBoolean())
@@ -75,6 +78,29 @@ final class JoinCommandTest {
             assertThat(second.setup("--yes").err()).contains("cannot found a cluster");
             assertThat(second.join("--yes", ofAnotherCluster(line)).err()).contains("the line is of another one");
         }
+    }
+
+    private static void rootManagesTheClusterWithoutAKey(FakeHost first, FakeHost second) throws IOException {
+        // Release 0.3.0 wrote the file like this.
+        Path defaults = second.root.resolve("etc/coffer/admin.properties");
+        Files.writeString(defaults, Files.readString(defaults).replaceFirst("key-directory=.*", "key-directory="));
+        JsonNode caller = succeed(second.admin("whoami", "--json"));
+        String key = caller.path("accessKey").asString();
+        assertThat(key).matches("root@store-2_[A-Z2-7]{6}");
+        assertThat(caller.path("operator").asString()).isEqualTo("FULL");
+        assertThat(Files.getPosixFilePermissions(second.root.resolve("var/lib/coffer/metaserver/keys/host")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        succeed(second.admin("key", "create", "--account", "root", "--json"));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(
+                                second.admin("audit", "search", "--json").out())
+                        .contains(key));
+
+        assertThat(first.admin("key", "delete", key).err()).isEmpty();
+        await().atMost(Duration.ofMinutes(2))
+                .untilAsserted(() -> assertThat(second.admin("whoami").out())
+                        .contains("root@store-2_")
+                        .doesNotContain(key));
     }
 
     private static void faultsAreNamed(FakeHost host, String line) throws IOException {

@@ -371,6 +371,25 @@ final class SetupCommandTest {
     }
 
     @Test
+    void theQuestionForBlankDisksIsRepeatedAndAllTakesOnlyThose() {
+        List.of("A", "B", "").forEach(host::device);
+        host.device("USED").put("fstype", "ext4");
+        host.replies.addAll(List.of("store-1", "", "", "", "all", "", ""));
+
+        FakeHost.Run run = host.setupByHand(withPorts("--dry-run"));
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(run.out()).contains("Try again: this host has no other disk");
+        assertThat(host.setupByHand(withPorts("--dry-run", "--json", "--format", "all"))
+                        .json()
+                        .path("disks")
+                        .valueStream())
+                .filteredOn(disk -> !disk.path("action").asString().equals("leave"))
+                .extracting(disk -> disk.path("serial").asString())
+                .containsExactly("A", "B");
+    }
+
+    @Test
     void aWrongOptionAndTheEndOfTheInputAreNotAskedForAgain() {
         host.replies.add("Store 1");
         assertThat(host.setupByHand("--name", "a b").err()).contains("not 'a b'");
@@ -398,11 +417,11 @@ final class SetupCommandTest {
     }
 
     @Test
-    void aJoinedHostSaysWhereTheRootKeyIs() throws IOException {
+    void aHostWithoutAKeySaysWhereNoneIsNeeded() throws IOException {
         host.write("etc/coffer/admin.properties", "address=https://127.0.0.1:" + host.ports.get("console"));
 
         assertThat(host.admin("status").err())
-                .contains("/var/lib/coffer/metaserver/keys/root on the first host")
+                .contains("Root on a host with a metaserver needs no key", "key create --account root")
                 .doesNotContain("A store of one process");
     }
 }

@@ -250,6 +250,10 @@ public final class AccessKeys {
             EntityLimits.valid(
                     !key.isPairKey() && (before == null || !before.isPairKey()),
                     "The description '" + AccessKey.PAIR_KEY + "' belongs to the key of a pairing.");
+            // Under another description, the key would outlive its metaserver.
+            EntityLimits.valid(
+                    !key.isHostKey() && (before == null || !before.isHostKey()),
+                    "The description of a host's key belongs to its metaserver.");
         }
         if (!key.policy().isEmpty() && (before == null || !before.policy().equals(key.policy()))) {
             EntityLimits.checkPolicy(key.policy());

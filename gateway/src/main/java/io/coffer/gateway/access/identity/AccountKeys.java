@@ -1,12 +1,15 @@
 package io.coffer.gateway.access.identity;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.account.AccountQuery;
+import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.core.error.RequestException;
@@ -112,6 +115,34 @@ public final class AccountKeys {
         if (!there) {
             createKey(root, new NewKey(accessKey, secretKey), AccessKey.ROOT_KEY);
         }
+    }
+
+    /** Whether this pair is the key of a metaserver's host. An operator may have disabled or limited it. */
+    public boolean isHostKey(NodeId metaserver, NewKey pair) throws RefusedException, RequestException {
+        return metadata.query(new IdentityQuery.GetKey(pair.accessKey())).keys().stream()
+                .anyMatch(key ->
+                        key.description().equals(AccessKey.hostKeyOf(metaserver)) && opensTo(key, pair.secretKey()));
+    }
+
+    /** Makes this pair the key of a metaserver's host, in place of any former one. */
+    public void replaceHostKey(NodeId metaserver, NewKey pair) throws RefusedException, RequestException {
+        AccountId root = metadata.query(new AccountQuery.ListAccounts()).accounts().stream()
+                .filter(Account::root)
+                .findFirst()
+                .orElseThrow(() -> new RefusedException(Refusal.NO_SUCH_ACCOUNT, "there is no root account yet"))
+                .id();
+        String description = AccessKey.hostKeyOf(metaserver);
+        for (AccessKey key : keys(root)) {
+            if (key.isHostKey() && key.description().equals(description)) {
+                deleteKey(key.accessKey());
+            }
+        }
+        createKey(root, pair, description);
+    }
+
+    /** Whether all nodes know the keys of hosts, so that the removal of a metaserver deletes its key. */
+    public boolean offersHostKeys() throws RequestException {
+        return metadata.hasReached(KnownVersions.RELEASE_0_4);
     }
 
     /** Users choose the ids of their keys, so one of them may have taken this one. */

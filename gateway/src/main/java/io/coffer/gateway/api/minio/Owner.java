@@ -71,6 +71,8 @@ record Owner(String name, @Nullable User user) {
 
     /** Whether a key of this owner is a service account, rather than a user's own key or the root key that the store is started with. */
     boolean isServiceAccount(AccessKey key) {
-        return user == null ? !key.isRootKey() : !key.accessKey().equals(user.name());
+        return user == null
+                ? !key.isRootKey() && !key.isHostKey()
+                : !key.accessKey().equals(user.name());
     }
 }

@@ -1,6 +1,8 @@
 package io.coffer.metaserver.state.account;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
@@ -12,6 +14,7 @@ import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.KeyUse;
 import io.coffer.common.metadata.identity.Subjects;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.Transaction;
@@ -59,6 +62,18 @@ public final class AccessKeyRules {
             tx.delete(AccountRows.KEY_USES, AccountRows.keyUse(key.accessKey()));
         }
         ChangeLog.note(tx, Subjects.ofKey(key.accessKey()));
+    }
+
+    /** Deletes the key of a metaserver's host, if it has one. */
+    public static void deleteOfHost(Transaction tx, NodeId metaserver) {
+        if (!ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4)) {
+            return;
+        }
+        for (AccessKey key : tx.all(AccountRows.ACCESS_KEYS, AccountRows.accessKey(AccessKey.HOST_KEY_ID))) {
+            if (key.isHostKey() && key.description().equals(AccessKey.hostKeyOf(metaserver))) {
+                delete(tx, key);
+            }
+        }
     }
 
     public static void replace(Transaction tx, IdentityCommand.ReplaceAccessKey c) throws RefusedException {
@@ -110,7 +125,8 @@ public final class AccessKeyRules {
         for (byte[] prefix : List.of(AccountRows.accessKeyOf(account, ""), AccountRows.accessKeysOfUsers(account))) {
             try (Rows<String> rows = tx.scanPrefix(AccountRows.ACCESS_KEY_INDEX, prefix)) {
                 for (; rows.valid(); rows.next()) {
-                    if (require(tx, rows.value()).enabled() && ++active >= limit) {
+                    AccessKey key = require(tx, rows.value());
+                    if (key.enabled() && !key.isHostKey() && ++active >= limit) {
                         throw new RefusedException(Refusal.TOO_MANY_KEYS, limit + " active keys for one account");
                     }
                 }

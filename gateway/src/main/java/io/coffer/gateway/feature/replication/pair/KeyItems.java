@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Access keys. The root credentials and the key of the pairing belong to their site, and count as absent. */
+/** Access keys. The root credentials, the keys of hosts and the key of the pairing belong to their site, and count as absent. */
 record KeyItems(MetadataService metadata, SecretSealer sealer) implements ItemKind {
     static final String KIND = "key";
 
@@ -45,7 +45,9 @@ record KeyItems(MetadataService metadata, SecretSealer sealer) implements ItemKi
     }
 
     private static boolean isOfSite(AccessKey key, AccountId root) {
-        return key.account().equals(root) && key.user().isEmpty() && (key.isRootKey() || key.isPairKey());
+        return key.account().equals(root)
+                && key.user().isEmpty()
+                && (key.isRootKey() || key.isPairKey() || key.isHostKey());
     }
 
     private boolean isOfSite(AccessKey key) throws RefusedException, RequestException {
