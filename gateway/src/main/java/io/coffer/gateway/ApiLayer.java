@@ -73,6 +73,7 @@ final class ApiLayer {
     final SwiftService swift;
     final SftpServer.Parts sftp;
     final Serving serving;
+    final HealthService health;
     private final AdminService admin;
     final ExchangeHandler s3Address;
     final ExchangeHandler sitesAddress;
@@ -108,6 +109,7 @@ final class ApiLayer {
                 access.audit,
                 parts.clock());
         serving = serving();
+        health = new HealthService(parts.readiness(), features.health.publicMetrics()::text);
         admin = admin();
         DeliveryHost delivery = delivery();
         HostRouter sites = sites(delivery);
@@ -314,7 +316,7 @@ final class ApiLayer {
                         access.identities,
                         access.audit,
                         metering,
-                        new HealthService(parts.readiness(), features.health.publicMetrics()::text),
+                        health,
                         parts.clock()),
                 AdminRoutes.of(settings, parts, store, access, features, authenticator));
     }

@@ -23,6 +23,7 @@ import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.access.settings.ProfileChanges;
+import io.coffer.gateway.api.admin.HealthService;
 import io.coffer.gateway.api.bridge.S3Bridge;
 import io.coffer.gateway.api.s3.ProtocolErrors;
 import io.coffer.gateway.api.s3.S3Settings;
@@ -239,6 +240,11 @@ public final class Gateway implements Measured {
     /** Returns the handler of the admin address, which also serves metrics and health. */
     public ExchangeHandler admin() {
         return api.adminAddress;
+    }
+
+    /** The checks for load balancers. */
+    public HealthService health() {
+        return api.health;
     }
 
     /** The listeners enter their ports here. */

@@ -48,6 +48,9 @@ public final class GatewayProcess implements RoleProcess {
 
     private static final long LONGEST_PAUSE_SECONDS = 120;
 
+    /** Longer than an election, during which requests only wait. */
+    private static final Duration LOST_CONTACT = Duration.ofSeconds(8);
+
     private final CloseStack resources = new CloseStack();
     private final GatewayEndpoints endpoints;
     private final Duration drain;
@@ -80,10 +83,9 @@ public final class GatewayProcess implements RoleProcess {
                 environment.removal().tell(why);
             };
             LocalRoles local = environment.local();
-            resources
-                    .add(local.share(
-                            HeartbeatSender.start(metadata, node.identity().node(), List::of, clock, end)))
-                    .awaitAnswer();
+            HeartbeatSender heartbeats = resources.add(
+                    local.share(HeartbeatSender.start(metadata, node.identity().node(), List::of, clock, end)));
+            heartbeats.awaitAnswer();
             local.joined(node, metadata);
             Supplier<ClusterMap> map = metadata.watch()::current;
             RemoteChunkStores stores = resources.add(node.chunkStores(
@@ -115,6 +117,7 @@ public final class GatewayProcess implements RoleProcess {
                                             .or(declared::notReady)
                                             .or(() -> local.catchUp().pending(metadata)),
                             () -> true));
+            role.gateway().health().watchContact(() -> lostContact(heartbeats.silence()));
             RegionCheck.check(Switches.of(config.switches()).get(Switch.REGION), metadata);
             RootAccountKey.ensure(role.gateway(), metadata, environment.variables());
             resources.add(context.scheduler().connect(metadata, context.node()));
@@ -178,6 +181,12 @@ public final class GatewayProcess implements RoleProcess {
 
     private static Optional<String> notReady(ClusterMap map) {
         return map.volumes().isEmpty() ? Optional.of("no volume is there to write to") : Optional.empty();
+    }
+
+    private static Optional<String> lostContact(Duration silence) {
+        return silence.compareTo(LOST_CONTACT) < 0
+                ? Optional.empty()
+                : Optional.of("it has not reached the metaservers for " + silence.toSeconds() + " seconds");
     }
 
     URI s3() {

@@ -8,6 +8,7 @@ import io.coffer.common.metadata.cluster.Heartbeat;
 import io.coffer.common.metadata.cluster.TimeReply;
 import io.coffer.common.time.ClusterClock;
 import java.io.Closeable;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,8 @@ public final class HeartbeatSender implements Closeable {
     private final CountDownLatch answered = new CountDownLatch(1);
     private final Thread thread = Thread.ofVirtual().name("heartbeats").unstarted(this::run);
     private final List<HeartbeatSender> passengers = new CopyOnWriteArrayList<>();
+
+    private volatile long answeredNanos = System.nanoTime();
 
     /** Guarded by this. */
     private boolean carried;
@@ -159,6 +162,7 @@ public final class HeartbeatSender implements Closeable {
     }
 
     private void learn(TimeReply reply) {
+        answeredNanos = System.nanoTime();
         client.watch().check(reply.mapRevision());
         // A leader that does not know the time yet sends none.
         if (reply.clusterMillis() > 0) {
@@ -179,6 +183,11 @@ public final class HeartbeatSender implements Closeable {
         while (carried) {
             wait();
         }
+    }
+
+    /** The time since the system group's leader last accepted a heartbeat of this node, or since the start. */
+    public Duration silence() {
+        return Duration.ofNanos(System.nanoTime() - answeredNanos);
     }
 
     /** Waits until the cluster's time is known, but not for long. */

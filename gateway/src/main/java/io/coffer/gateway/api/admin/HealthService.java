@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * {@code /healthz}, {@code /readyz} and {@code /metrics}, for anybody who reaches the port, of a process that has nothing else to say
+ * {@code /healthz}, {@code /readyz}, {@code /servingz} and {@code /metrics}, for anybody who reaches the port, of a process that has nothing else to say
  * over HTTP. Thread-safe.
  */
 public final class HealthService implements ExchangeHandler {
@@ -19,6 +19,7 @@ public final class HealthService implements ExchangeHandler {
 
     private final Supplier<Optional<String>> readiness;
     private final Supplier<String> metrics;
+    private volatile Supplier<Optional<String>> contact = Optional::empty;
 
     /**
      * @param readiness why it can't serve now; empty when it can
@@ -29,6 +30,16 @@ public final class HealthService implements ExchangeHandler {
         this.metrics = metrics;
     }
 
+    /** @param lost says that the process has lost the metaservers, which fails {@code /servingz} but not {@code /readyz}; it must not wait */
+    public void watchContact(Supplier<Optional<String>> lost) {
+        contact = lost;
+    }
+
+    /** The reason why {@code /servingz} fails; empty if it succeeds. */
+    public Optional<String> notServing() {
+        return readiness.get().or(contact);
+    }
+
     /** An answer in words. */
     record Answer(int status, String type, String text) {}
 
@@ -36,16 +47,15 @@ public final class HealthService implements ExchangeHandler {
     Optional<Answer> at(String path) {
         return switch (path) {
             case "/healthz" -> Optional.of(new Answer(200, TEXT, "ok\n"));
-            case "/readyz" -> {
-                Optional<String> notReady = readiness.get();
-                yield Optional.of(
-                        notReady.isEmpty()
-                                ? new Answer(200, TEXT, "ready\n")
-                                : new Answer(503, TEXT, notReady.get() + '\n'));
-            }
+            case "/readyz" -> Optional.of(verdict(readiness.get(), "ready"));
+            case "/servingz" -> Optional.of(verdict(notServing(), "serving"));
             case "/metrics" -> Optional.of(new Answer(200, PROMETHEUS, metrics.get()));
             default -> Optional.empty();
         };
+    }
+
+    private static Answer verdict(Optional<String> obstacle, String success) {
+        return new Answer(obstacle.isEmpty() ? 200 : 503, TEXT, obstacle.orElse(success) + '\n');
     }
 
     @Override
