@@ -23,6 +23,12 @@ coffer_environment: {}
 # The buckets, users and policies that the servers create at their start; see docs/use/declared-state.md.
 coffer_declared_state: {}
 
+# Certificates and their keys on the control machine. They are copied to /etc/coffer/tls, where settings such as tls.certificate can name them.
+coffer_tls_files: []
+
+# Whether to start the hardware agent; see docs/operate/hardware.md.
+coffer_hardware_agent: false
+
 # How long to wait until the cluster can spare a host, and then until that host is ready again.
 coffer_wait_seconds: 1800
 

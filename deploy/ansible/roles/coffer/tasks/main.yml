@@ -25,6 +25,23 @@
   when: coffer_declared_state | length > 0
   no_log: true
 
+- name: Copy the certificates
+  ansible.builtin.copy:
+    src: "{{ item }}"
+    dest: /etc/coffer/tls/
+    group: coffer
+    mode: "0640"
+    directory_mode: "0750"
+  loop: "{{ coffer_tls_files }}"
+  diff: false
+
+- name: Start the hardware agent
+  ansible.builtin.systemd:
+    name: coffer-hardware
+    enabled: true
+    state: started
+  when: coffer_hardware_agent | bool and not ansible_check_mode
+
 - name: Write the settings
   ansible.builtin.template:
     src: node.env.j2

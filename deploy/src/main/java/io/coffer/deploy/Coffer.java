@@ -49,7 +49,8 @@ public final class Coffer implements Callable<Integer> {
             ClusterCommand.class,
             PodCommand.class,
             RestoreCommand.class,
-            BenchCommand.class);
+            BenchCommand.class,
+            CompletionCommand.class);
 
     /** The error of a command that needs a subcommand and got none. */
     private static final String MISSING_COMMAND = "Missing required command";
@@ -66,7 +67,7 @@ public final class Coffer implements Callable<Integer> {
 
     /** Runs one command line and returns its exit code; separate from {@link #main} so that tests can call it. */
     static int run(String... args) {
-        return withHelp(commands(args))
+        return runnable(args)
                 .setExecutionStrategy(Coffer::execute)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((wrong, _) -> wrongUsage(wrong))
@@ -81,6 +82,11 @@ public final class Coffer implements Callable<Integer> {
         // It comes last: picocli asks for the version whenever a subcommand inherits it, which slows the start.
         parsed.asCommandLineList().forEach(command -> command.getCommandSpec().versionProvider(new Version()));
         return AdminCommand.execute(parsed);
+    }
+
+    /** The {@link #commands} with their help commands and short names. */
+    static CommandLine runnable(String... args) {
+        return withHelp(commands(args));
     }
 
     static CommandLine commands(String... args) {
@@ -104,8 +110,11 @@ public final class Coffer implements Callable<Integer> {
         return coffer;
     }
 
-    /** Gives the command {@code help} to each command that has commands. */
+    /** Gives the command {@code help} to each command that has commands, and the alias {@code ls} to each {@code list}. */
     private static CommandLine withHelp(CommandLine command) {
+        if (command.getCommandName().equals("list")) {
+            command.getCommandSpec().aliases("ls");
+        }
         Collection<CommandLine> commands = List.copyOf(command.getSubcommands().values());
         if (!commands.isEmpty()) {
             commands.forEach(Coffer::withHelp);
@@ -132,7 +141,14 @@ public final class Coffer implements Callable<Integer> {
             command.usage(err);
         }
         err.println("coffer: " + reason);
-        UnmatchedArgumentException.printSuggestions(wrong, err);
+        if (wrong instanceof UnmatchedArgumentException unmatched
+                && !unmatched.getUnmatched().isEmpty()) {
+            List<String> meant = Suggestions.of(
+                    command.getCommandSpec(), unmatched.getUnmatched().getFirst());
+            if (!meant.isEmpty()) {
+                err.println("Did you mean '" + String.join("' or '", meant) + "'?");
+            }
+        }
         err.println("See '" + command.getCommandSpec().qualifiedName() + " --help'");
         err.flush();
         return CommandLine.ExitCode.USAGE;

@@ -5,29 +5,20 @@ import io.coffer.deploy.cli.admin.AdminCommand;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Prints the manual page or the Bash completion of the packages, both made from the commands' own descriptions. It runs only in the build. */
+/** Prints the manual page of the packages, which is made from the commands' own descriptions. It runs only in the build. */
 final class ShellHelp {
     /** Fits a terminal of 80 columns after the page's indentation. */
     private static final int WIDTH = 70;
 
     private ShellHelp() {}
 
-    /** Needs {@code completion}, or {@code manual} and the date of the page. */
+    /** Needs the date of the page. */
     public static void main(String[] args) {
-        CommandLine coffer = Coffer.commands();
-        System.out.print(args[0].equals("completion") ? completion(coffer) : head(args[1]) + sections(coffer));
-    }
-
-    /** Picocli turns off Bash's own completion of file names, which options and parameters of the type String need. */
-    static String completion(CommandLine coffer) {
-        return AutoComplete.bash("coffer", coffer)
-                .replaceFirst("^#!.*\n", "")
-                .replaceAll("(?m)^.*compopt \\+o default\n", "");
+        System.out.print(head(args[0]) + sections(Coffer.commands()));
     }
 
     private static String head(String date) {

@@ -58,7 +58,7 @@ final class VersionGate {
         if (needed > reached && needed > KnownVersions.FIRST) {
             throw new RefusedException(
                     Refusal.VERSION_TOO_LOW,
-                    "this needs version %d of the cluster, which is at %d: finish its upgrade"
+                    "this needs version %d of the cluster, which is at %d: finish the upgrade with 'coffer admin upgrade finish'"
                             .formatted(needed, reached));
         }
     }

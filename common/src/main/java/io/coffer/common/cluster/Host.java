@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -26,19 +27,27 @@ public record Host(String name, String location, List<Node> nodes, List<Disk> di
                 .sorted(Comparator.comparing(Disk::path))
                 .collect(Collectors.groupingBy(
                         disk -> locationOf(Objects.requireNonNull(map.nodes().get(disk.node())))));
-        Map<String, Integer> uses = new HashMap<>();
-        located.keySet().forEach(location -> uses.merge(lastPart(location), 1, Integer::sum));
+        Map<String, String> names = names(located.keySet());
         return located.entrySet().stream()
                 .map(entry -> {
                     String location = entry.getKey();
-                    String last = lastPart(location);
                     return new Host(
-                            last.isEmpty() || uses.getOrDefault(last, 1) > 1 ? location : last,
+                            names.getOrDefault(location, location),
                             location,
                             List.copyOf(entry.getValue()),
                             List.copyOf(disks.getOrDefault(location, List.of())));
                 })
                 .toList();
+    }
+
+    /** The names of all hosts of a cluster, by their locations. */
+    public static Map<String, String> names(Set<String> locations) {
+        Map<String, Integer> uses = new HashMap<>();
+        locations.forEach(location -> uses.merge(lastPart(location), 1, Integer::sum));
+        return locations.stream().collect(Collectors.toMap(location -> location, location -> {
+            String last = lastPart(location);
+            return last.isEmpty() || uses.getOrDefault(last, 1) > 1 ? location : last;
+        }));
     }
 
     /** The location of the host that runs a node. */

@@ -28,6 +28,13 @@ public record ConfigSource(String name, String yaml, Map<String, String> environ
         otherVariables = Set.copyOf(otherVariables);
     }
 
+    /** Whether the text has nothing but blank lines and comments, as a failed template leaves it. */
+    public boolean isBlank() {
+        return yaml.lines()
+                .map(String::strip)
+                .allMatch(line -> line.isEmpty() || line.startsWith("#") || line.equals("---"));
+    }
+
     public static ConfigSource ofEnvironment(Map<String, String> environment, Set<String> otherVariables) {
         return new ConfigSource("configuration", "", environment, otherVariables);
     }

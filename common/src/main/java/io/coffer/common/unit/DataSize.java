@@ -2,6 +2,7 @@ package io.coffer.common.unit;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.List;
 import java.util.Locale;
 
 /** A number of bytes, as people write it: {@code 64 MiB}, {@code 1.5GiB}, {@code 10 GB}, {@code 4096}. */
@@ -9,6 +10,7 @@ public record DataSize(long bytes) implements Comparable<DataSize> {
     private static final String[] BINARY = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
     private static final String[] DECIMAL = {"B", "KB", "MB", "GB", "TB", "PB", "EB"};
     private static final int BITS_PER_UNIT = 10;
+    private static final int MAX_DECIMALS = 2;
 
     public DataSize {
         if (bytes < 0) {
@@ -90,6 +92,25 @@ public record DataSize(long bytes) implements Comparable<DataSize> {
         return unit == 0
                 ? toString()
                 : String.format(Locale.ROOT, value < 10 ? "%.2f %s" : "%.1f %s", value, BINARY[unit]);
+    }
+
+    /** Exact, with as few digits as a binary or decimal unit allows, as people write a size: {@code 1.5 TB}. */
+    public String shortest() {
+        String best = toString();
+        for (int i = 1; i < BINARY.length; i++) {
+            for (String name : List.of(DECIMAL[i], BINARY[i])) {
+                BigDecimal number = BigDecimal.valueOf(bytes)
+                        .divide(BigDecimal.valueOf(unit(name)))
+                        .stripTrailingZeros();
+                if (bytes >= unit(name)
+                        && number.scale() <= MAX_DECIMALS
+                        && number.toPlainString().replace(".", "").length()
+                                <= best.replaceAll("\\D", "").length()) {
+                    best = number.toPlainString() + " " + name;
+                }
+            }
+        }
+        return best;
     }
 
     @Override

@@ -72,6 +72,7 @@ public final class RoleCommands {
             Map<String, String> environment = System.getenv();
             C config;
             try {
+                ServerCommand.warnIfEmpty(file);
                 config = load();
             } catch (ConfigException | IllegalArgumentException e) {
                 System.err.println("coffer: " + e.getMessage());

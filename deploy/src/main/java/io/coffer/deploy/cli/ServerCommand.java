@@ -99,6 +99,7 @@ public final class ServerCommand implements Callable<Integer> {
         Map<String, String> environment = System.getenv();
         ServerConfig config;
         try {
+            warnIfEmpty(file);
             config = config(environment);
         } catch (ConfigException | IllegalArgumentException e) {
             System.err.println("coffer: " + e.getMessage());
@@ -176,6 +177,14 @@ public final class ServerCommand implements Callable<Integer> {
             return server.closeIfHung();
         } catch (IOException e) {
             throw new StartException("can't leave the metadata whose disk does not answer: " + e.getMessage(), e);
+        }
+    }
+
+    /** An empty file is valid, but is rarely meant. */
+    static void warnIfEmpty(@Nullable String file) throws ConfigException {
+        if (file != null && ConfigSource.ofFile(file, Map.of(), Set.of()).isBlank()) {
+            LoggerFactory.getLogger(ServerCommand.class)
+                    .warn("{} is empty, so every setting that no variable or option gives has its default", file);
         }
     }
 

@@ -5,7 +5,6 @@ import io.coffer.deploy.client.XmlDocuments;
 import io.coffer.gateway.core.json.JsonReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,14 +70,11 @@ final class BucketItems {
         if (store.mayExist("buckets/" + name + "/quota")) {
             return Finding.conflict("the name belongs to another account");
         }
-        Map<String, String> headers = new HashMap<>();
-        declared.protection().ifPresent(policy -> headers.put("x-coffer-protection", policy));
-        declared.objectLock().filter(on -> on).ifPresent(_ -> headers.put("x-amz-bucket-object-lock-enabled", "true"));
         return Finding.set(
                 "",
                 "for " + Items.account(account)
                         + declared.protection().map(policy -> " with " + policy).orElse(""),
-                () -> Store.require(store.s3(account).createBucket(name, headers)));
+                () -> Store.require(store.s3(account).createBucket(name, declared.creationHeaders())));
     }
 
     /** The admin API knows a bucket that is unique only in its tenant as TENANT:NAME. */

@@ -10,7 +10,9 @@ import io.coffer.gateway.core.xml.LifecycleConfiguration;
 import io.coffer.gateway.core.xml.ObjectLockConfiguration;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
@@ -168,6 +170,13 @@ record DeclaredBucket(
     }
 
     record Tag(String key, String value) {}
+
+    Map<String, String> creationHeaders() {
+        Map<String, String> headers = new HashMap<>();
+        protection.ifPresent(policy -> headers.put("x-coffer-protection", policy));
+        objectLock.filter(on -> on).ifPresent(_ -> headers.put("x-amz-bucket-object-lock-enabled", "true"));
+        return headers;
+    }
 
     static String versioningXml(boolean enabled) {
         return tag("VersioningConfiguration", text("Status", enabled ? "Enabled" : "Suspended"));

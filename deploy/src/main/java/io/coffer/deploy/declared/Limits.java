@@ -129,6 +129,7 @@ final class Limits {
     }
 
     private static String text(String field, long value) {
-        return field + " " + (field.startsWith("bytes") ? DataSize.ofBytes(value) : value);
+        return field + " "
+                + (field.startsWith("bytes") ? DataSize.ofBytes(value).shortest() : value);
     }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -23,8 +24,10 @@ public final class StateFile {
     private final String path;
     private final Declaration declaration;
     private final Secrets secrets;
+    private final boolean isBlank;
 
-    private StateFile(String path, Declaration declaration, Secrets secrets) {
+    private StateFile(String path, Declaration declaration, Secrets secrets, boolean isBlank) {
+        this.isBlank = isBlank;
         this.path = path;
         this.declaration = declaration;
         this.secrets = secrets;
@@ -37,15 +40,23 @@ public final class StateFile {
             throw new IOException("there is no file " + path);
         }
         try {
-            Declaration declaration =
-                    ConfigLoader.load(Declaration.class, ConfigSource.ofFile(path, Map.of(), Set.of()));
+            ConfigSource source = ConfigSource.ofFile(path, Map.of(), Set.of());
+            Declaration declaration = ConfigLoader.load(Declaration.class, source);
             StateFile state = new StateFile(
-                    path, declaration, new Secrets(environment, new File(String.valueOf(file.getParent()))));
+                    path,
+                    declaration,
+                    new Secrets(environment, new File(String.valueOf(file.getParent()))),
+                    source.isBlank());
             state.items(ROOT, _ -> false);
             return state;
         } catch (ConfigException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    /** An empty file is valid, but is rarely meant. */
+    public Optional<String> warning() {
+        return isBlank ? Optional.of(path + " is empty, so it declares nothing") : Optional.empty();
     }
 
     /** The plan of the command, which compares every item. */

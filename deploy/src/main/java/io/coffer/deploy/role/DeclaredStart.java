@@ -57,7 +57,11 @@ public final class DeclaredStart {
     /** @param path empty for no file */
     public static DeclaredStart read(String path, Map<String, String> environment) throws StartException {
         try {
-            return new DeclaredStart(path.isEmpty() ? null : StateFile.read(path, environment));
+            StateFile file = path.isEmpty() ? null : StateFile.read(path, environment);
+            if (file != null) {
+                file.warning().ifPresent(warning -> LOG.warn("declared-state: {}", warning));
+            }
+            return new DeclaredStart(file);
         } catch (IOException e) {
             throw new StartException("declared-state: " + e.getMessage(), e);
         }

@@ -179,9 +179,8 @@ class InstalledPackageIT {
         assertThat(host.sh("""
                         set +e
                         . /usr/share/bash-completion/completions/coffer
-                        COMP_LINE='coffer admin upg' COMP_WORDS=(coffer admin upg) COMP_CWORD=2
-                        compopt() { :; } # It works only while the shell itself completes.
-                        _complete_coffer
+                        COMP_LINE='coffer admin upg' COMP_POINT=16
+                        _coffer coffer
                         echo "${COMPREPLY[@]}"
                         """)).isEqualTo("upgrade\n");
     }

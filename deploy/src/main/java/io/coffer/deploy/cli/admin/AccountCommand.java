@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -43,7 +44,7 @@ final class AccountCommand extends Noun {
             throws AdminFailure {
         return listPages(
                 given("tenant", tenant),
-                List.of("accountId", "name", "email", "root", "enabled", "created", "tenant"),
+                List.of("accountId", "name", "email?", "root", "enabled", "created", "tenant?"),
                 "accounts");
     }
 
@@ -143,8 +144,13 @@ final class AccountCommand extends Noun {
     int remove(
             @Parameters(paramLabel = "ID", description = "The account's id or name.") String account,
             @Option(names = "--force", description = "Also delete its users, groups, roles and policies.")
-                    boolean force)
+                    boolean force,
+            @Mixin Confirmation confirmation)
             throws AdminFailure {
+        confirmation.ask(
+                admin,
+                "Delete the account " + account + " and its keys"
+                        + (force ? ", users, groups, roles and policies?" : "?"));
         return delete(force, "accounts", account);
     }
 }

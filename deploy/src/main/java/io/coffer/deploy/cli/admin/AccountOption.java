@@ -13,6 +13,11 @@ final class AccountOption {
             description = "An account's id or name. Default: the caller's own.")
     private String account = AdminScopeCheck.OWN_ACCOUNT;
 
+    /** The words that follow a name in a question. */
+    String phrase() {
+        return account.equals(AdminScopeCheck.OWN_ACCOUNT) ? "" : " of the account " + account;
+    }
+
     /** The path of something in the account. */
     String[] path(String... inside) {
         return Stream.concat(Stream.of("accounts", account), Stream.of(inside)).toArray(String[]::new);

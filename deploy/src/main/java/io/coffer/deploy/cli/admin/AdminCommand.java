@@ -465,6 +465,14 @@ public final class AdminCommand implements Callable<Integer> {
         write(line + '\n');
     }
 
+    /** Writes to standard error, so that it also appears beside JSON. */
+    void warn(String warning) {
+        progress("");
+        PrintWriter err = spec.commandLine().getErr();
+        err.println("coffer: warning: " + warning);
+        err.flush();
+    }
+
     void write(String text) {
         progress("");
         PrintWriter out = spec.commandLine().getOut();

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
@@ -18,7 +19,7 @@ import tools.jackson.databind.node.ArrayNode;
         synopsisSubcommandLabel = "COMMAND")
 final class AdoptCommand extends Noun {
     private static final List<String> COLUMNS =
-            List.of("bucket", "source", "state", "versions", "bytes", "copiedBytes", "writeBack", "failure");
+            List.of("bucket", "source", "state", "versions", "bytes", "copiedBytes", "writeBack", "failure?");
     private static final List<String> STUCK = List.of("failing", "interrupted");
     private static final Duration POLL = Duration.ofMillis(500);
 
@@ -126,8 +127,12 @@ final class AdoptCommand extends Noun {
             @Option(
                             names = "--force",
                             description = "Do so although the old store may lack writes that clients have made here.")
-                    boolean force)
+                    boolean force,
+            @Mixin Confirmation confirmation)
             throws AdminFailure, InterruptedException {
+        confirmation.ask(
+                admin,
+                "Give up the adoption of " + bucket + "? The bucket loses the versions that were not copied yet.");
         send("POST", Map.of("force", force), "buckets", bucket, "adoption", "abort");
         return awaitEnd(bucket, "The adoption is aborted. The bucket here is incomplete.");
     }

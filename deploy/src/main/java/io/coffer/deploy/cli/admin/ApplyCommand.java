@@ -4,11 +4,10 @@ import io.coffer.deploy.declared.Plan;
 import io.coffer.deploy.declared.StateFile;
 import io.coffer.deploy.declared.Store;
 import java.io.IOException;
-import java.net.URI;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
@@ -36,23 +35,14 @@ final class ApplyCommand implements Callable<Integer> {
     @Option(names = "--replace-secrets", description = "Give existing keys the declared secrets.")
     private boolean replaceSecrets;
 
-    @Option(
-            names = "--s3",
-            paramLabel = "URL",
-            description = "The store's S3 address. Default: port 9000, if the admin API is at port 9001")
-    private @Nullable URI s3;
-
-    @Option(
-            names = "--region",
-            paramLabel = "REGION",
-            defaultValue = "us-east-1",
-            description = "The store's region. Default: us-east-1")
-    private String region = "";
+    @Mixin
+    private final S3Options s3 = new S3Options();
 
     @Override
     public Integer call() throws AdminFailure, IOException {
         StateFile state = StateFile.read(file, admin.environment());
-        try (Store store = new Store(admin.target(region), admin.s3Address(s3))) {
+        state.warning().ifPresent(admin::warn);
+        try (Store store = s3.open(admin)) {
             Plan plan = state.plan(store, replaceSecrets, admin::progress);
             plan.changes().forEach(change -> tell(change.text()));
             boolean applied = false;

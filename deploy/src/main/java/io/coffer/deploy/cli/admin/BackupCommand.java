@@ -68,6 +68,13 @@ final class BackupCommand extends Noun {
             }
             return new ExpiryRule(last, days);
         }
+
+        @Override
+        public String toString() {
+            String newest = "the newest " + last;
+            String recent = "those of the last " + days + " days";
+            return days == 0 ? newest : last == 0 ? recent : newest + " and " + recent;
+        }
     }
 
     @Command(name = "create", description = "Create a backup of the running store, and wait for it.")
@@ -314,8 +321,10 @@ final class BackupCommand extends Noun {
     int delete(
             @Parameters(paramLabel = "PLACE", description = PLACE) String location,
             @Parameters(paramLabel = "ID", description = "The backup, as 'list' shows it.") String id,
-            @Mixin BackupOptions options)
-            throws IOException {
+            @Mixin BackupOptions options,
+            @Mixin Confirmation confirmation)
+            throws AdminFailure, IOException {
+        confirmation.ask(admin, "Delete the backup " + id + " in " + location + "?");
         BackupPlace place = options.at(location);
         return in(place, target -> toChange(target, place).delete(id));
     }
@@ -326,9 +335,11 @@ final class BackupCommand extends Noun {
     int expire(
             @Parameters(paramLabel = "PLACE", description = PLACE) String location,
             @Mixin Keep keep,
-            @Mixin BackupOptions options)
-            throws IOException {
+            @Mixin BackupOptions options,
+            @Mixin Confirmation confirmation)
+            throws AdminFailure, IOException {
         ExpiryRule rule = keep.rule();
+        confirmation.ask(admin, "Delete all backups in " + location + " except " + keep + "?");
         BackupPlace place = options.at(location);
         return in(place, target -> {
             admin.progress("Deleting expired backups");

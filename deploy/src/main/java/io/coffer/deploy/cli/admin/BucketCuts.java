@@ -33,9 +33,9 @@ final class BucketCuts {
                                 "rows",
                                 "bytes",
                                 "requestsPerSecond",
-                                "renames",
-                                "nextCut",
-                                "obstacle")));
+                                "renames?",
+                                "nextCut?",
+                                "obstacle?")));
     }
 
     /** Returns once a partition begins at the key. The order is repeated while no group has it, because a group prepares one cut at a time. */

@@ -15,7 +15,7 @@ final class CertificateCommand extends Noun {
         try (AdminClient client = admin.client()) {
             admin.print(
                     client.list(Map.of(), "certificates"),
-                    List.of("kind", "name", "node", "expires", "state", "nextRenewal", "lastError"));
+                    List.of("kind", "name", "node?", "expires", "state", "nextRenewal?", "lastError?"));
         }
         return 0;
     }

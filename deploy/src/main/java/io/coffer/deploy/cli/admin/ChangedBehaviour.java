@@ -78,13 +78,13 @@ final class ChangedBehaviour {
         addNamed(
                 release,
                 names("name", ChangedBehaviour::isDisabled, "accounts"),
-                "the accounts %s are disabled, so their buckets answer 403 to everybody."
+                "the buckets of disabled accounts answer 403 to everybody. These accounts are disabled: %s."
                         + " Disable them once more after the upgrade, so that only an operator can enable them");
         if (hasTenants) {
             addNamed(
                     release,
                     names("name", ChangedBehaviour::isDisabled, "tenants"),
-                    "the tenants %s are disabled, so their buckets answer 403 to everybody");
+                    "the buckets of disabled tenants answer 403 to everybody. These tenants are disabled: %s");
             addNamed(
                     release,
                     names("name", _ -> true, "tenants"),

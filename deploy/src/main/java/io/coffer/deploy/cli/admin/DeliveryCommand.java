@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -84,7 +85,7 @@ final class DeliveryCommand extends Noun {
             throws AdminFailure {
         return listPages(
                 Map.of(),
-                List.of("id", "key", "prefix", "expires", "address", "hasPassword", "createdBy"),
+                List.of("id", "key?", "prefix?", "expires", "address?", "hasPassword?", "createdBy"),
                 "buckets",
                 bucket,
                 "delivery",
@@ -94,8 +95,10 @@ final class DeliveryCommand extends Noun {
     @Command(name = "revoke", description = "Revoke a link.")
     int revoke(
             @Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket,
-            @Parameters(index = "1", paramLabel = "ID", description = "The link's id.") String id)
+            @Parameters(index = "1", paramLabel = "ID", description = "The link's id.") String id,
+            @Mixin Confirmation confirmation)
             throws AdminFailure {
+        confirmation.ask(admin, "Revoke the link " + id + " of the bucket " + bucket + "?");
         return tell("DELETE", "buckets", bucket, "delivery", "links", id);
     }
 
@@ -116,8 +119,12 @@ final class DeliveryCommand extends Noun {
     @Command(name = "delete-key", description = "Delete a signing key, which revokes all links that it signed.")
     int deleteKey(
             @Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket,
-            @Parameters(index = "1", paramLabel = "ID", description = "The key's id.") String id)
+            @Parameters(index = "1", paramLabel = "ID", description = "The key's id.") String id,
+            @Mixin Confirmation confirmation)
             throws AdminFailure {
+        confirmation.ask(
+                admin,
+                "Delete the signing key " + id + " of the bucket " + bucket + ", and revoke all links that it signed?");
         return tell("DELETE", "buckets", bucket, "delivery", "keys", id);
     }
 

@@ -3,6 +3,7 @@ package io.coffer.deploy.cli.admin;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -71,12 +72,15 @@ final class DomainCommand extends Noun {
     }
 
     @Command(name = "remove-certificate", description = "Delete a domain's certificate.")
-    int removeCertificate(@Parameters(paramLabel = "DOMAIN") String name) throws AdminFailure {
+    int removeCertificate(@Parameters(paramLabel = "DOMAIN") String name, @Mixin Confirmation confirmation)
+            throws AdminFailure {
+        confirmation.ask(admin, "Delete the certificate of " + name + " and its private key?");
         return tell("DELETE", "domains", name, "certificate");
     }
 
     @Command(name = "remove", aliases = "delete", description = "Remove a domain from its bucket.")
-    int remove(@Parameters(paramLabel = "DOMAIN") String name) throws AdminFailure {
+    int remove(@Parameters(paramLabel = "DOMAIN") String name, @Mixin Confirmation confirmation) throws AdminFailure {
+        confirmation.ask(admin, "Remove the domain " + name + ", with its certificate if it has one?");
         return tell("DELETE", "domains", name);
     }
 }

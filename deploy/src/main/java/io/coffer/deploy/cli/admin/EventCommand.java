@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
         synopsisSubcommandLabel = "COMMAND")
 final class EventCommand extends Noun {
     private static final List<String> BACKLOG =
-            List.of("bucket", "target", "waiting", "lost", "setAside", "oldest", "delivered", "failure");
+            List.of("bucket", "target", "waiting", "lost?", "setAside?", "oldest", "delivered", "failure?");
 
     /** The owner of a target. */
     static final class Owner {
@@ -138,8 +138,8 @@ final class EventCommand extends Noun {
                         "format",
                         owner.account.isEmpty() ? "accounts" : "owner",
                         "arn",
-                        "setAside",
-                        "warning"),
+                        "setAside?",
+                        "warning?"),
                 owner.path());
     }
 
@@ -203,12 +203,16 @@ final class EventCommand extends Noun {
     }
 
     @Command(name = "discard", description = "Delete the events that were set aside for a target.")
-    int discard(@Parameters(paramLabel = "NAME") String name, @Mixin Owner owner) throws AdminFailure {
+    int discard(@Parameters(paramLabel = "NAME") String name, @Mixin Owner owner, @Mixin Confirmation confirmation)
+            throws AdminFailure {
+        confirmation.ask(admin, "Delete the events that were set aside for the target " + name + "?");
         return send("DELETE", Map.of(), owner.path(name, "set-aside"));
     }
 
     @Command(name = "remove-target", description = "Remove a target. The events of buckets that name it keep waiting.")
-    int removeTarget(@Parameters(paramLabel = "NAME") String name, @Mixin Owner owner) throws AdminFailure {
+    int removeTarget(@Parameters(paramLabel = "NAME") String name, @Mixin Owner owner, @Mixin Confirmation confirmation)
+            throws AdminFailure {
+        confirmation.ask(admin, "Remove the target " + name + " and its credentials?");
         return tell("DELETE", owner.path(name));
     }
 

@@ -58,7 +58,12 @@ final class GroupCommand extends Noun {
     }
 
     @Command(name = "delete", description = "Delete a group that has no members.")
-    int delete(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
+    int delete(
+            @Parameters(paramLabel = "NAME") String name,
+            @Mixin AccountOption account,
+            @Mixin Confirmation confirmation)
+            throws AdminFailure {
+        confirmation.ask(admin, "Delete the group " + name + account.phrase() + "?");
         return tell("DELETE", account.path("groups", name));
     }
 }

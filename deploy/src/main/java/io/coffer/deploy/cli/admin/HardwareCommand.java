@@ -16,7 +16,7 @@ final class HardwareCommand extends Noun {
     int drives() throws AdminFailure {
         return show(
                 "drives",
-                List.of("node", "device", "model", "serial", "slot", "condition", "celsius", "located", "reason"),
+                List.of("host", "device", "model", "serial", "slot?", "condition", "celsius?", "located?", "reason?"),
                 HardwareCommand::explainNoDrives);
     }
 
@@ -24,7 +24,7 @@ final class HardwareCommand extends Noun {
     int sensors() throws AdminFailure {
         return show(
                 "sensors",
-                List.of("node", "kind", "name", "condition", "reading"),
+                List.of("host", "kind", "name", "condition", "reading"),
                 _ ->
                         "No sensors are reported. They need coffer-hardware.service with Redfish or ipmitool; 'coffer admin health' shows its problems.");
     }
@@ -53,7 +53,7 @@ final class HardwareCommand extends Noun {
             if (items.isEmpty() && !admin.printsJson()) {
                 ifEmpty.ask(client).lines().forEach(admin::print);
             } else {
-                admin.print(items, columns);
+                admin.print(HostNames.forTables(admin, client).addTo(items), columns);
             }
         }
         return 0;

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "COMMAND")
 final class InventoryCommand extends Noun {
     private static final List<String> COLUMNS =
-            List.of("bucket", "id", "destination", "state", "lastReport", "rows", "next", "failure");
+            List.of("bucket", "id", "destination", "state", "lastReport", "rows", "next", "failure?");
 
     @Command(
             name = "list",

@@ -27,7 +27,7 @@ final class JobCommand extends Noun {
             }
             admin.print(
                     jobs,
-                    List.of("name", "state", "owners", "lastRun", "progress", "expectedEnd", "late", "lastError"));
+                    List.of("name", "state", "owners", "lastRun", "progress?", "expectedEnd?", "late?", "lastError?"));
         }
         return 0;
     }
@@ -56,7 +56,15 @@ final class JobCommand extends Noun {
     @Command(name = "show", description = "Show a job, and its status in each process.")
     int show(@Parameters(paramLabel = "JOB", description = NAME) String job) throws AdminFailure {
         List<String> columns = List.of(
-                "node", "state", "reported", "lastRun", "done", "total", "expectedEnd", "lateSeconds", "lastError");
+                "node",
+                "state",
+                "reported",
+                "lastRun",
+                "done?",
+                "total?",
+                "expectedEnd?",
+                "lateSeconds?",
+                "lastError?");
         try (AdminClient client = admin.client()) {
             admin.print(client.get("jobs", job), Map.of("processes", columns));
         }

@@ -109,16 +109,7 @@ final class KeyCommand extends Noun {
             throws AdminFailure {
         return listPages(
                 given("account", account, "user", user, "users", "true"),
-                List.of(
-                        "accessKey",
-                        "accountId",
-                        "description",
-                        "enabled",
-                        "created",
-                        "user",
-                        "name",
-                        "expires",
-                        "lastUsed"),
+                List.of("accessKey", "accountId", "user?", "name?", "enabled", "expires?", "lastUsed", "description?"),
                 "keys");
     }
 
@@ -147,8 +138,10 @@ final class KeyCommand extends Noun {
                             defaultValue = "",
                             description =
                                     "How long the old secret stays valid, such as 1h. Default: it expires at once.")
-                    String overlap)
+                    String overlap,
+            @Mixin Confirmation confirmation)
             throws AdminFailure {
+        confirmation.ask(admin, "Replace the secret of the key " + accessKey + "? Its clients will need the new one.");
         return send("POST", given("overlap", overlap), "keys", accessKey, "rotate");
     }
 
@@ -175,7 +168,7 @@ final class KeyCommand extends Noun {
             throws AdminFailure {
         return listPages(
                 given("account", account, "unusedFor", unusedFor, "olderThan", olderThan),
-                List.of("accessKey", "account", "user", "name", "findings", "secretMade", "lastUsed"),
+                List.of("accessKey", "account", "user?", "name?", "findings", "secretMade", "lastUsed"),
                 "key-report");
     }
 

@@ -82,13 +82,12 @@ final class KmsKeyCommand implements Callable<Integer> {
                     List.of(
                             "keyId",
                             "alias",
-                            "description",
                             "enabled",
-                            "created",
                             "versions",
                             "dataVersions",
-                            "users",
-                            "rootKey"));
+                            "users?",
+                            "rootKey",
+                            "description?"));
         }
         return 0;
     }
@@ -117,19 +116,7 @@ final class KmsKeyCommand implements Callable<Integer> {
         try (AdminClient client = kms.admin.client()) {
             kms.admin.print(
                     client.list(Map.of(), "kms", "rewraps"),
-                    List.of(
-                            "keyId",
-                            "toVersion",
-                            "state",
-                            "groupsDone",
-                            "groups",
-                            "pass",
-                            "scanned",
-                            "rows",
-                            "rewrapped",
-                            "left",
-                            "changed",
-                            "reason"));
+                    List.of("keyId", "toVersion", "state", "groupsDone", "groups", "rewrapped", "left", "reason?"));
         }
         return 0;
     }

@@ -1,9 +1,14 @@
 package io.coffer.deploy.cli.admin;
 
+import io.coffer.deploy.declared.NewBucket;
+import io.coffer.deploy.declared.Store;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
@@ -36,9 +41,51 @@ final class ListingCommands {
         private static final Duration POLL = Duration.ofMillis(500);
 
         Buckets() {
-            super(
-                    "buckets",
-                    List.of("name", "ownerId", "region", "state", "versioning", "created", "owner", "protection"));
+            super("buckets", List.of("name", "owner", "region", "state", "versioning", "protection", "created"));
+        }
+
+        @Command(name = "create", description = "Create a bucket.")
+        int create(
+                @Parameters(paramLabel = "NAME") String bucket,
+                @Option(
+                                names = "--account",
+                                paramLabel = "NAME",
+                                defaultValue = "",
+                                description = "The owner. Default: the caller's account")
+                        String account,
+                @Option(
+                                names = "--protection",
+                                paramLabel = "POLICY",
+                                description =
+                                        "A protection policy or a scheme. Default: that of the account or the cluster")
+                        Optional<String> protection,
+                @Option(names = "--versioning", description = "Keep overwritten and deleted objects as versions.")
+                        boolean versioning,
+                @Option(
+                                names = "--object-lock",
+                                description = "Enable Object Lock and versioning. Neither can be turned off again.")
+                        boolean objectLock,
+                @Mixin S3Options s3)
+                throws AdminFailure, IOException {
+            NewBucket wanted;
+            try {
+                wanted = new NewBucket(bucket, protection, versioning, objectLock);
+            } catch (IllegalArgumentException e) {
+                throw misuse(String.valueOf(e.getMessage()));
+            }
+            String listedName;
+            try (Store store = s3.open(admin)) {
+                listedName = wanted.createIn(store, account.isEmpty() ? store.ownAccount() : account);
+            }
+            return show(listedName);
+        }
+
+        @Command(
+                name = "show",
+                description = "Show the owner, the versioning, the protection and the size of a bucket.")
+        int show(@Parameters(paramLabel = "NAME") String bucket) throws AdminFailure {
+            admin.print(BucketSummary.read(admin, bucket).document());
+            return 0;
         }
 
         @Command(name = "delete", description = "Delete a bucket of any account.")
@@ -50,8 +97,10 @@ final class ListingCommands {
                                 names = "--wait",
                                 description =
                                         "Wait until the contents are deleted. The exit code is 1 if locked versions remain.")
-                        boolean wait)
+                        boolean wait,
+                @Mixin Confirmation confirmation)
                 throws AdminFailure, InterruptedException {
+            confirmation.ask(admin, () -> BucketSummary.read(admin, bucket).deletionQuestion(force));
             try (AdminClient client = admin.client()) {
                 JsonNode purge = client.ask("DELETE", force ? Map.of("force", "true") : Map.of(), "buckets", bucket);
                 while (wait && purge != null && purge.path("state").asString("").equals("RUNNING")) {
@@ -107,12 +156,16 @@ final class ListingCommands {
                                 paramLabel = "DURATION",
                                 defaultValue = "10min",
                                 description = "How long to wait for each cut. Default: 10min")
-                        String wait)
+                        String wait,
+                @Mixin Confirmation confirmation)
                 throws AdminFailure, InterruptedException {
             Duration patience = patience(wait);
             if (keys.contains("")) {
                 throw misuse("A key must not be empty");
             }
+            confirmation.ask(
+                    admin,
+                    "Cut the bucket " + bucket + " permanently? Renames and compositions across a cut are not atomic.");
             try (AdminClient client = admin.client()) {
                 BucketCuts cuts = new BucketCuts(admin, client, bucket);
                 for (String key : keys) {
@@ -144,7 +197,7 @@ final class ListingCommands {
             try (AdminClient client = admin.client()) {
                 admin.print(
                         client.list(Map.of("usage", "true"), "own-buckets"),
-                        List.of("name", "region", "protection", "created", "objects", "bytes", "prefixes"));
+                        List.of("name", "region", "protection", "created", "objects", "bytes", "prefixes?"));
             }
             return 0;
         }

@@ -2,10 +2,14 @@ package io.coffer.deploy.cli.admin;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin node}, {@code metaserver} and {@code disk}: what a cluster is made of. */
 final class NodeCommand {
@@ -26,9 +30,8 @@ final class NodeCommand {
     static final class Nodes extends Noun {
         @Command(name = "list", description = "List nodes.")
         int list() throws AdminFailure {
-            return list(
-                    "nodes",
-                    List.of("name", "role", "state", "draining", "maintenanceUntil", "location", "address", "nodeId"));
+            return listByHost(
+                    "nodes", List.of("node", "host", "role", "state", "draining?", "maintenanceUntil?", "address"));
         }
 
         @Command(
@@ -82,8 +85,12 @@ final class NodeCommand {
         }
 
         @Command(name = "remove", description = "Remove an empty node from the cluster permanently.")
-        int remove(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
+        int remove(
+                @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
+                @Mixin Confirmation confirmation)
                 throws AdminFailure {
+            confirmation.ask(
+                    admin, "Remove the node " + node + " permanently? It can never join again with its present data.");
             return tell("DELETE", "nodes", node);
         }
     }
@@ -95,7 +102,8 @@ final class NodeCommand {
     static final class Metaservers extends Noun {
         @Command(
                 name = "list",
-                description = "List the metadata groups with their members, size, load, moves and splits.")
+                description =
+                        "List the metadata groups with their members, size, load, moves and splits. A star marks the leader.")
         int list() throws AdminFailure {
             try (AdminClient client = admin.client()) {
                 JsonNode groups = client.list(Map.of("splits", "true"), "metaservers");
@@ -103,21 +111,19 @@ final class NodeCommand {
                     admin.print("There are no metaservers to list: a store of one process keeps its metadata itself.");
                 } else {
                     admin.print(
-                            groups,
+                            admin.printsJson() ? groups : forPeople(groups),
                             List.of(
-                                    "groupId",
+                                    "group",
                                     "kind",
-                                    "leader",
-                                    "currentLeader",
                                     "members",
-                                    "behind",
+                                    "behind?",
                                     "sizeBytes",
-                                    "currentRequestsPerSecond",
-                                    "movingFrom",
-                                    "movingTo",
-                                    "draining",
-                                    "partitions",
-                                    "split"));
+                                    "requests/s",
+                                    "movingFrom?",
+                                    "movingTo?",
+                                    "draining?",
+                                    "partitions?",
+                                    "split?"));
                     if (!admin.printsJson()) {
                         groups.valueStream()
                                 .filter(group -> !group.path("splitObstacle")
@@ -129,6 +135,26 @@ final class NodeCommand {
                 }
             }
             return 0;
+        }
+
+        /** A star marks the leader among the members. */
+        private static JsonNode forPeople(JsonNode groups) {
+            JsonNode shown = groups.deepCopy();
+            for (JsonNode group : shown) {
+                String leader = group.path("currentLeader").asString("");
+                List<String> members = group.path("members")
+                        .valueStream()
+                        .map(member -> member.asString(""))
+                        .map(member -> member.equals(leader) ? member + "*" : member)
+                        .toList();
+                ((ObjectNode) group)
+                        .put("members", String.join(",", members))
+                        .put("group", group.path("groupId").asString(""))
+                        .put(
+                                "requests/s",
+                                group.path("currentRequestsPerSecond").asString(""));
+            }
+            return shown;
         }
 
         @Command(
@@ -151,22 +177,27 @@ final class NodeCommand {
     static final class Disks extends Noun {
         @Command(name = "list", description = "List disks.")
         int list() throws AdminFailure {
-            return list(
-                    "disks",
-                    List.of(
-                            "diskId",
-                            "node",
-                            "path",
-                            "state",
-                            "draining",
-                            "slow",
-                            "totalBytes",
-                            "freeBytes",
-                            "model",
-                            "serial",
-                            "slot",
-                            "smart",
-                            "reason"));
+            try (AdminClient client = admin.client()) {
+                JsonNode disks = HostNames.forTables(admin, client).addTo(client.list(Map.of(), "disks"));
+                if (!admin.printsJson()) {
+                    disks.forEach(disk -> ((ObjectNode) disk).put("notes", notes(disk)));
+                }
+                admin.print(
+                        disks,
+                        List.of("disk", "state", "totalBytes", "freeBytes", "model?", "serial?", "slot?", "notes?"));
+            }
+            return 0;
+        }
+
+        private static String notes(JsonNode disk) {
+            String smart = disk.path("smart").asString("");
+            return Stream.of(
+                            disk.path("draining").asBoolean(false) ? "draining" : "",
+                            disk.path("slow").asBoolean(false) ? "slow" : "",
+                            smart.matches("WARNING|FAILING") ? "SMART " + smart : "",
+                            disk.path("reason").asString(""))
+                    .filter(note -> !note.isEmpty())
+                    .collect(Collectors.joining(", "));
         }
 
         @Command(name = "locate", description = "Turn on the LED of a disk's bay.")
@@ -188,7 +219,7 @@ final class NodeCommand {
 
         @Command(name = "drains", description = "Show the progress of all drains, those of nodes included.")
         int drains() throws AdminFailure {
-            return list("drains", List.of("diskId", "node", "path", "state", "volumes", "leftBytes", "obstacle"));
+            return listByHost("drains", List.of("disk", "state", "volumes", "leftBytes", "obstacle?"));
         }
 
         @Command(name = "undrain", description = "Cancel a drain, and return the disk to service.")
@@ -199,7 +230,9 @@ final class NodeCommand {
         @Command(
                 name = "replace",
                 description = "Declare a disk permanently lost, so that a new disk can take its path.")
-        int replace(@Parameters(paramLabel = "DISK", description = DISK) String disk) throws AdminFailure {
+        int replace(@Parameters(paramLabel = "DISK", description = DISK) String disk, @Mixin Confirmation confirmation)
+                throws AdminFailure {
+            confirmation.ask(admin, "Declare the disk " + disk + " permanently lost, with all data on it?");
             return tell("POST", "disks", disk, "replace");
         }
 
@@ -224,7 +257,9 @@ final class NodeCommand {
         @Command(
                 name = "remove",
                 description = "Remove a drained or permanently lost disk that no volume uses any more.")
-        int remove(@Parameters(paramLabel = "DISK", description = DISK) String disk) throws AdminFailure {
+        int remove(@Parameters(paramLabel = "DISK", description = DISK) String disk, @Mixin Confirmation confirmation)
+                throws AdminFailure {
+            confirmation.ask(admin, "Remove the disk " + disk + " from the cluster permanently?");
             return tell("DELETE", "disks", disk);
         }
     }

@@ -2,6 +2,7 @@ package io.coffer.deploy.cli.admin;
 
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code coffer admin orphan}. */
@@ -12,11 +13,18 @@ import picocli.CommandLine.Parameters;
 final class OrphanCommand extends Noun {
     @Command(name = "list", description = "List the disks with orphan chunks, and the reasons for keeping them.")
     int list() throws AdminFailure {
-        return list("orphans", List.of("diskId", "node", "path", "reason", "state", "chunks", "bytes"));
+        return listByHost("orphans", List.of("disk", "reason", "state", "chunks", "bytes"));
     }
 
     @Command(name = "delete", description = "Delete the orphan chunks now listed for a disk. This cannot be undone.")
-    int delete(@Parameters(paramLabel = "DISK", description = NodeCommand.DISK) String disk) throws AdminFailure {
+    int delete(
+            @Parameters(paramLabel = "DISK", description = NodeCommand.DISK) String disk,
+            @Mixin Confirmation confirmation)
+            throws AdminFailure {
+        confirmation.ask(
+                admin,
+                "Delete the orphan chunks of the disk " + disk
+                        + "? After a restore, they may be the only copy of newer objects.");
         return tell("DELETE", "orphans", disk);
     }
 }

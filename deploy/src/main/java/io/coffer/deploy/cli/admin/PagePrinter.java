@@ -8,6 +8,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class PagePrinter {
     private final AdminCommand admin;
     private final List<String> columns;
+    private List<String> headings = List.of();
     private boolean begun;
 
     PagePrinter(AdminCommand admin, List<String> columns) {
@@ -15,7 +16,7 @@ final class PagePrinter {
         this.columns = columns;
     }
 
-    /** The columns of each page are as wide as its own items need. */
+    /** The columns of each page are as wide as its own items need. A page that needs a further column repeats the headings. */
     void print(JsonNode items) {
         if (items.isEmpty()) {
             return;
@@ -24,8 +25,11 @@ final class PagePrinter {
             String array = items.toString();
             admin.write((begun ? "," : "[") + array.substring(1, array.length() - 1));
         } else {
-            String table = Table.of(items, columns);
-            admin.write(begun ? table.substring(table.indexOf('\n') + 1) : table);
+            List<String> needed = Table.shown(items, columns);
+            boolean fits = headings.containsAll(needed);
+            headings = fits ? headings : needed;
+            String table = Table.of(items, headings);
+            admin.write(fits ? table.substring(table.indexOf('\n') + 1) : table);
         }
         begun = true;
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
@@ -192,7 +193,8 @@ final class PairCommand extends Noun {
     @Command(
             name = "stop",
             description = "End the pairing, also if the other site is gone. Both sites keep all that they have.")
-    int stop() throws AdminFailure {
+    int stop(@Mixin Confirmation confirmation) throws AdminFailure {
+        confirmation.ask(admin, "End the pairing? The two sites will no longer exchange their changes.");
         try (AdminClient client = admin.client()) {
             client.waitUpTo(PATIENCE);
             JsonNode stopped = Objects.requireNonNull(client.send("DELETE", Map.of(), "pair"));

@@ -151,8 +151,10 @@ final class PolicyCommand extends Noun {
     int deleteInline(
             @Parameters(paramLabel = "NAME") String name,
             @ArgGroup(multiplicity = "1") Holder holder,
-            @Mixin AccountOption account)
+            @Mixin AccountOption account,
+            @Mixin Confirmation confirmation)
             throws AdminFailure {
+        confirmation.ask(admin, "Delete the inline policy " + name + account.phrase() + "?");
         return tell("DELETE", holder.path(account, INLINE, name));
     }
 
@@ -171,7 +173,12 @@ final class PolicyCommand extends Noun {
     }
 
     @Command(name = "delete", description = "Delete a policy that is not attached.")
-    int delete(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
+    int delete(
+            @Parameters(paramLabel = "NAME") String name,
+            @Mixin AccountOption account,
+            @Mixin Confirmation confirmation)
+            throws AdminFailure {
+        confirmation.ask(admin, "Delete the policy " + name + account.phrase() + "?");
         return tell("DELETE", account.path("policies", name));
     }
 }

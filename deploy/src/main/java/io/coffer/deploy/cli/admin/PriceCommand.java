@@ -170,8 +170,10 @@ final class PriceCommand extends Noun {
                             required = true,
                             description = "The first month of the list.")
                     String from,
-            @Option(names = "--force", description = FORCE) boolean force)
+            @Option(names = "--force", description = FORCE) boolean force,
+            @Mixin Confirmation confirmation)
             throws AdminFailure {
+        confirmation.ask(admin, "Delete the price list of " + month(from) + "?");
         return delete(force, "prices", month(from));
     }
 }

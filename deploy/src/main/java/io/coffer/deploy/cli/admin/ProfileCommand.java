@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
@@ -116,7 +117,8 @@ final class ProfileCommand extends Noun {
     }
 
     @Command(name = "retire", description = "Retire a custom profile. Levels that use it keep it.")
-    int retire(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
+    int retire(@Parameters(paramLabel = "NAME") String name, @Mixin Confirmation confirmation) throws AdminFailure {
+        confirmation.ask(admin, "Retire the profile " + name + "?");
         return tell("DELETE", "profiles", name);
     }
 

@@ -43,10 +43,10 @@ final class ProtectionCommand extends Noun {
                             "small",
                             "smallBelow",
                             "across",
-                            "sites",
+                            "sites?",
                             "volumes",
-                            "defaultFor",
-                            "lacks"));
+                            "defaultFor?",
+                            "lacks?"));
         }
         return 0;
     }
@@ -91,8 +91,11 @@ final class ProtectionCommand extends Noun {
     }
 
     @Command(name = "delete", description = "Delete a policy that no bucket or default uses.")
-    int delete(@Parameters(paramLabel = "NAME", description = "A policy, or a scheme that is listed.") String name)
+    int delete(
+            @Parameters(paramLabel = "NAME", description = "A policy, or a scheme that is listed.") String name,
+            @Mixin Confirmation confirmation)
             throws AdminFailure {
+        confirmation.ask(admin, "Delete the protection policy " + name + "?");
         return tell("DELETE", PROTECTION, POLICIES, name);
     }
 
@@ -152,9 +155,9 @@ final class ProtectionCommand extends Noun {
                             "scannedBytes",
                             "totalBytes",
                             "rewrittenBytes",
-                            "lockedBytes",
+                            "lockedBytes?",
                             "begun",
-                            "problem"));
+                            "problem?"));
         }
         return 0;
     }

@@ -26,13 +26,13 @@ final class QuotaCommand extends LimitsNoun {
                         "name",
                         "state",
                         "usedBytes",
-                        "bytes",
+                        "bytes?",
                         "usedObjects",
-                        "objects",
+                        "objects?",
                         "usedEntries",
-                        "entries",
-                        "usedBuckets",
-                        "buckets"),
+                        "entries?",
+                        "usedBuckets?",
+                        "buckets?"),
                 "quotas");
     }
 

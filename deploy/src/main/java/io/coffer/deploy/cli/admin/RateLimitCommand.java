@@ -36,16 +36,16 @@ final class RateLimitCommand extends LimitsNoun {
                 List.of(
                         "kind",
                         "name",
-                        "usedReads",
-                        "reads",
-                        "usedWrites",
-                        "writes",
-                        "usedLists",
-                        "lists",
-                        "usedBytesIn",
-                        "bytesIn",
-                        "usedBytesOut",
-                        "bytesOut"),
+                        "usedReads?",
+                        "reads?",
+                        "usedWrites?",
+                        "writes?",
+                        "usedLists?",
+                        "lists?",
+                        "usedBytesIn?",
+                        "bytesIn?",
+                        "usedBytesOut?",
+                        "bytesOut?"),
                 "rate-limits");
     }
 

@@ -18,12 +18,12 @@ import tools.jackson.databind.node.ObjectNode;
         synopsisSubcommandLabel = "COMMAND")
 final class RebalanceCommand extends Noun {
     private static final String CHOICES =
-            "spread never narrows the spread of a volume; space may narrow it, within the placement rule.";
+            "spread or space. The first never narrows the spread of a volume; the second may narrow it, within the placement rule.";
 
     @Command(name = "status", description = "Show how full each disk is, and the progress of rebalancing.")
     int status() throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            print(client.get("rebalance"));
+            print(client, client.get("rebalance"));
         }
         return 0;
     }
@@ -42,7 +42,7 @@ final class RebalanceCommand extends Noun {
             if (admin.printsJson()) {
                 admin.print(plan);
             } else {
-                print(((ObjectNode) plan.path("status").deepCopy()).set("moves", plan.path("moves")));
+                print(client, ((ObjectNode) plan.path("status").deepCopy()).set("moves", plan.path("moves")));
             }
         }
         return 0;
@@ -53,12 +53,12 @@ final class RebalanceCommand extends Noun {
             description = "Choose between the widest spread and evenly filled disks, where they conflict.")
     int prefer(@Parameters(paramLabel = "PREFERENCE", description = CHOICES) String prefer) throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            print(Objects.requireNonNull(client.send("PUT", Map.of("prefer", prefer), "rebalance")));
+            print(client, Objects.requireNonNull(client.send("PUT", Map.of("prefer", prefer), "rebalance")));
         }
         return 0;
     }
 
-    private void print(JsonNode status) {
+    private void print(AdminClient client, JsonNode status) {
         if (admin.printsJson()) {
             admin.print(status);
             return;
@@ -66,18 +66,12 @@ final class RebalanceCommand extends Noun {
         Map<String, List<String>> tables = new LinkedHashMap<>();
         tables.put(
                 "disks",
-                List.of(
-                        "node",
-                        "path",
-                        "totalBytes",
-                        "usedPercent",
-                        "plannedPercent",
-                        "incomingBytes",
-                        "outgoingBytes"));
+                List.of("disk", "totalBytes", "usedPercent", "plannedPercent", "incomingBytes", "outgoingBytes"));
         if (status.has("moves")) {
             tables.put("moves", List.of("volumeId", "index", "bytes", "reason", "from", "to"));
         }
         ObjectNode shown = (ObjectNode) status.deepCopy();
+        HostNames.forTables(admin, client).addTo(shown.path("disks"));
         shown.remove("advice");
         shown.put(
                 "bytesPerSecond",

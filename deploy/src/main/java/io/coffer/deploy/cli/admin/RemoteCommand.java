@@ -159,7 +159,8 @@ final class RemoteCommand extends Noun {
     }
 
     @Command(name = "remove", description = "Remove a remote. Changes that are to be replicated to it keep waiting.")
-    int remove(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
+    int remove(@Parameters(paramLabel = "NAME") String name, @Mixin Confirmation confirmation) throws AdminFailure {
+        confirmation.ask(admin, "Remove the remote " + name + " and its credentials?");
         return tell("DELETE", "remotes", name);
     }
 }

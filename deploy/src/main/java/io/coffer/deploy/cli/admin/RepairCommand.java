@@ -17,11 +17,10 @@ final class RepairCommand extends Noun {
     int status() throws AdminFailure {
         Map<String, List<String>> tables = new LinkedHashMap<>();
         tables.put("exposure", List.of("spare", "missing", "volumes"));
-        tables.put(
-                "members",
-                List.of("volumeId", "index", "spare", "state", "node", "path", "from", "behindSince", "behindSeconds"));
+        tables.put("members", List.of("volumeId", "index", "spare", "state", "disk", "from?", "behindSince"));
         try (AdminClient client = admin.client()) {
             JsonNode status = client.get("repair");
+            HostNames.forTables(admin, client).addTo(status.path("members"));
             admin.print(admin.printsJson() ? status : forPeople(status), tables);
             if (!admin.printsJson()) {
                 status.path("obstacles").forEach(obstacle -> admin.print("\nHeld up: " + obstacle.asString("")));

@@ -58,7 +58,12 @@ final class RoleCommand extends Noun {
     }
 
     @Command(name = "delete", description = "Delete a role, which ends its sessions.")
-    int delete(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
+    int delete(
+            @Parameters(paramLabel = "NAME") String name,
+            @Mixin AccountOption account,
+            @Mixin Confirmation confirmation)
+            throws AdminFailure {
+        confirmation.ask(admin, "Delete the role " + name + account.phrase() + ", and end its sessions?");
         return tell("DELETE", account.path("roles", name));
     }
 }

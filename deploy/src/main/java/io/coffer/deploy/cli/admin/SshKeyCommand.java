@@ -41,8 +41,10 @@ final class SshKeyCommand extends Noun {
     int remove(
             @Parameters(paramLabel = "USER") String user,
             @Parameters(paramLabel = "ID", description = "The key's id, which 'ssh-key list' shows.") String id,
-            @Mixin AccountOption account)
+            @Mixin AccountOption account,
+            @Mixin Confirmation confirmation)
             throws AdminFailure {
+        confirmation.ask(admin, "Delete the SSH key " + id + " of the user " + user + account.phrase() + "?");
         return tell("DELETE", account.path("users", user, "ssh-keys", id));
     }
 }

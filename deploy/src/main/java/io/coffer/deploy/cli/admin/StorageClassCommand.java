@@ -3,6 +3,7 @@ package io.coffer.deploy.cli.admin;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -56,18 +57,18 @@ final class StorageClassCommand extends Noun {
                 TIERS,
                 List.of(
                         "name",
-                        "policy",
-                        "place",
-                        "archive",
-                        "versioned",
-                        "takesLocked",
+                        "policy?",
+                        "place?",
+                        "archive?",
+                        "versioned?",
+                        "takesLocked?",
                         "state",
                         "storedBytes",
-                        "deleting",
-                        "heldObjects",
-                        "unreadableObjects",
-                        "failingMoves",
-                        "problem"));
+                        "deleting?",
+                        "heldObjects?",
+                        "unreadableObjects?",
+                        "failingMoves?",
+                        "problem?"));
     }
 
     @Command(name = "backlog", description = "Count the moves and restores that are waiting.")
@@ -98,16 +99,26 @@ final class StorageClassCommand extends Noun {
     int sweep(
             @Parameters(paramLabel = "CLASS") String name,
             @Option(names = "--delete-held", description = "Delete the held objects too. This cannot be undone.")
-                    boolean deleteHeld)
+                    boolean deleteHeld,
+            @Mixin Confirmation confirmation)
             throws AdminFailure {
+        if (deleteHeld) {
+            confirmation.ask(
+                    admin,
+                    "Delete the held objects at the remote of the class " + name
+                            + "? After a restore, they may be the only copy of newer objects.");
+        }
         return send("POST", Map.of("deleteHeld", deleteHeld), TIERS, name, "sweep");
     }
 
     @Command(name = "remove", description = "Remove a recalled class as soon as it is empty.")
     int remove(
             @Parameters(paramLabel = "CLASS") String name,
-            @Option(names = "--force", description = "Delete nothing at the remote, which may be gone.") boolean force)
+            @Option(names = "--force", description = "Delete nothing at the remote, which may be gone.") boolean force,
+            @Mixin Confirmation confirmation)
             throws AdminFailure {
+        confirmation.ask(
+                admin, "Remove the storage class " + name + (force ? ", and leave its objects at the remote?" : "?"));
         try (AdminClient client = admin.client()) {
             client.ask("DELETE", flag("force", force), TIERS, name);
         }

@@ -4,6 +4,7 @@ import io.coffer.common.unit.DataSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -15,12 +16,33 @@ public final class Table {
     /** How members end that are numbers of bytes. */
     private static final Pattern BYTES = Pattern.compile("(?i)bytes(In|Out)?$");
 
+    private static final String OPTIONAL = "?";
+    private static final Set<String> BLANK = Set.of("-", "false", "0", "0 B");
+
     private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
     private Table() {}
 
-    /** @param columns names of members, in order; each is its column's heading */
-    public static String of(JsonNode items, List<String> columns) {
+    /** The columns that these items need, without the marks of the optional ones. */
+    static List<String> shown(JsonNode items, List<String> columns) {
+        List<String> shown = new ArrayList<>();
+        for (String column : columns) {
+            String member = column.replace(OPTIONAL, "");
+            if (member.equals(column)
+                    || items.valueStream().anyMatch(item -> !BLANK.contains(text(member, item.path(member))))) {
+                shown.add(member);
+            }
+        }
+        return shown;
+    }
+
+    /**
+     * Tables should fit into 100 columns, apart from a message at the end of a row.
+     *
+     * @param wanted names of members, in order; each is its column's heading. One that ends with a question mark is left out while it is empty, false or zero in every row
+     */
+    public static String of(JsonNode items, List<String> wanted) {
+        List<String> columns = shown(items, wanted);
         List<List<String>> rows = new ArrayList<>();
         rows.add(columns.stream().map(Table::heading).toList());
         for (JsonNode item : items) {
@@ -61,7 +83,8 @@ public final class Table {
     /** {@code accountId} becomes {@code ACCOUNT ID}. */
     private static String heading(String member) {
         // "SIZE BYTES" would name a unit, but each cell has its own.
-        String name = member.equals("sizeBytes") ? "size" : member;
+        String name = member.replaceFirst(
+                "^(size|total|free|left|stored|scanned|rewritten|locked|copied|incoming|outgoing)Bytes$", "$1");
         StringBuilder out = new StringBuilder();
         for (int i = 0; i < name.length(); i++) {
             if (Character.isUpperCase(name.charAt(i))) {
@@ -74,7 +97,7 @@ public final class Table {
 
     static String text(String name, JsonNode value) {
         if (value.isArray()) {
-            return names(value);
+            return CONTROL.matcher(names(value)).replaceAll("?");
         }
         if (value.isIntegralNumber() && BYTES.matcher(name).find()) {
             return value.asLong() < 0

@@ -3,6 +3,7 @@ package io.coffer.deploy.cli.admin;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -42,7 +43,8 @@ final class TenantCommand extends Noun {
     }
 
     @Command(name = "delete", description = "Delete a tenant that has no accounts.")
-    int delete(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
+    int delete(@Parameters(paramLabel = "NAME") String name, @Mixin Confirmation confirmation) throws AdminFailure {
+        confirmation.ask(admin, "Delete the tenant " + name + "?");
         return tell("DELETE", "tenants", name);
     }
 }

@@ -3,6 +3,7 @@ package io.coffer.deploy.cli.admin;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
@@ -17,7 +18,7 @@ final class TokenCommand extends Noun {
                             paramLabel = "ROLE",
                             required = true,
                             description =
-                                    "The node's role: gateway, metaserver or dataserver. With host, the token admits any number of hosts through 'coffer join'.")
+                                    "The node's role: gateway, metaserver, dataserver or host. With host, the token admits any number of hosts through 'coffer join'.")
                     String role,
             @Option(
                             names = "--ttl",
@@ -45,14 +46,12 @@ final class TokenCommand extends Noun {
 
     @Command(name = "list", description = "List tokens, without their secrets.")
     int list() throws AdminFailure {
-        try (AdminClient client = admin.client()) {
-            admin.print(client.list(Map.of(), "tokens"), List.of("id", "role", "state", "nodeId", "expires"));
-        }
-        return 0;
+        return listByHost("tokens", List.of("id", "role", "state", "node?", "expires"));
     }
 
     @Command(name = "delete", description = "Revoke a token.")
-    int delete(@Parameters(paramLabel = "ID") String id) throws AdminFailure {
+    int delete(@Parameters(paramLabel = "ID") String id, @Mixin Confirmation confirmation) throws AdminFailure {
+        confirmation.ask(admin, "Revoke the token " + id + "?");
         try (AdminClient client = admin.client()) {
             client.tell("DELETE", "tokens", id);
         }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
@@ -45,11 +46,17 @@ final class UpgradeCommand extends Noun {
             admin.print(check);
         } else {
             check.path("obstacles").forEach(obstacle -> admin.print(obstacle.asString("")));
-            if (ready) {
-                admin.print("nothing stands in the way of an upgrade");
-            }
+
             check.path("warnings").forEach(warning -> admin.print("warning: " + warning.asString("")));
             check.path("changes").forEach(change -> admin.print(change.asString("")));
+            if (ready) {
+                boolean noted = !check.path("warnings").isEmpty()
+                        || !check.path("changes").isEmpty();
+                admin.print(
+                        noted
+                                ? "the upgrade is possible, but act on the notes above first"
+                                : "nothing stands in the way of an upgrade");
+            }
         }
         return ready ? 0 : 1;
     }
@@ -184,8 +191,10 @@ final class UpgradeCommand extends Noun {
                             names = "--ignore-away",
                             description =
                                     "Proceed without dataservers that are down. They keep their disks, and need the new release to rejoin.")
-                    boolean ignoreAway)
+                    boolean ignoreAway,
+            @Mixin Confirmation confirmation)
             throws AdminFailure {
+        confirmation.ask(admin, "Finish the upgrade? A rollback is then impossible.");
         try (AdminClient client = admin.client()) {
             admin.print(client.post(ignoreAway ? Map.of("ignoreAway", true) : Map.of(), "upgrade", "finish"), TABLES);
         }

@@ -67,8 +67,10 @@ final class UserCommand extends Noun {
     int remove(
             @Parameters(paramLabel = "NAME") String name,
             @Mixin AccountOption account,
-            @Option(names = "--force", description = "Delete its keys too.") boolean force)
+            @Option(names = "--force", description = "Delete its keys too.") boolean force,
+            @Mixin Confirmation confirmation)
             throws AdminFailure {
+        confirmation.ask(admin, "Delete the user " + name + account.phrase() + (force ? ", and its keys?" : "?"));
         return delete(force, account.path("users", name));
     }
 

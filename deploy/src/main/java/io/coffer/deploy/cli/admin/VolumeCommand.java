@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
@@ -75,8 +76,13 @@ final class VolumeCommand extends ListingCommands.Listing {
                                     "The volumes' ids. The command skips those that are gone, and stops at any other refusal.")
                     List<String> volumes,
             @Option(names = "--discard-readable", description = "Also give up the objects that are still readable.")
-                    boolean discardReadable)
+                    boolean discardReadable,
+            @Mixin Confirmation confirmation)
             throws AdminFailure {
+        confirmation.ask(
+                admin,
+                "Give up the volumes " + String.join(", ", volumes) + "? Their objects are lost permanently"
+                        + (discardReadable ? ", including the readable ones." : "."));
         List<String> missing = new ArrayList<>();
         try (AdminClient client = admin.client()) {
             for (String volume : volumes) {

@@ -136,9 +136,9 @@ final class AdminCommandTest extends AdminCommandFixture {
         assertThat(run("bucket", "list")).isZero();
         assertThat(out.toString().lines())
                 .containsExactly(
-                        "NAME         OWNER ID  REGION  STATE   VERSIONING  CREATED  OWNER  PROTECTION",
-                        "a            1         -       ACTIVE  -           -        -      -",
-                        "a-long-name  -         -       -       -           -        -      -");
+                        "NAME         OWNER  REGION  STATE   VERSIONING  PROTECTION  CREATED",
+                        "a            -      -       ACTIVE  -           -           -",
+                        "a-long-name  -      -       -       -           -           -");
     }
 
     @Test

@@ -281,6 +281,54 @@ final class ApplyCommandTest {
         assertThat(result.err).contains("the present lifecycle document is not well-formed");
     }
 
+    @Test
+    void aBucketIsCreatedForAnyAccountAndShown() {
+        String s3 = "--s3=" + server.s3();
+        admin("account", "create", "studio");
+        JsonNode made = json("bucket", "create", "takes", "--account", "studio", "--versioning", s3);
+        assertThat(made.toString()).contains("\"owner\":\"studio\"", "\"versioning\":\"ENABLED\"", "\"bytes\":0");
+        assertThat(json("bucket", "show", "takes")).isEqualTo(made);
+        assertThat(json("key", "list", "--account", "studio")).isEmpty();
+
+        assertThat(admin("bucket", "create", "takes", "--account", "studio", s3).err)
+                .contains("'takes' exists already");
+        assertThat(admin("bucket", "create", "takes", s3).err).contains("BucketAlreadyExists");
+        assertThat(admin("bucket", "create", "takes/key", s3).code).isEqualTo(2);
+        assertThat(admin("bucket", "create", "other", "--account", "nobody", s3).err)
+                .contains("no account 'nobody'");
+        assertThat(admin("bucket", "show", "take").err).contains("there is no bucket 'take'");
+        assertThat(admin("quota", "set", "--bucket", "take", "--bytes", "1GB").err)
+                .contains("there is no bucket 'take'");
+
+        JsonNode key = json("key", "create", "--account", "studio");
+        environment.put("COFFER_ACCESS_KEY", key.path("accessKey").asString());
+        environment.put("COFFER_SECRET_KEY", key.path("secretKey").asString());
+        assertThat(json("bucket", "create", "by-owner", s3).path("name").asString())
+                .isEqualTo("by-owner");
+    }
+
+    @Test
+    void aBucketIsCreatedWithObjectLock() throws IOException {
+        assertThat(admin("bucket", "create", "vaulted", "--object-lock", "--s3=" + server.s3()).code)
+                .isZero();
+        assertThat(s3("ROOTKEY", "root-secret", "vaulted", "object-lock")).contains(">Enabled<");
+    }
+
+    @Test
+    void aPlanShowsSizesAsPeopleWriteThem() throws IOException {
+        assertThat(apply("tenants: [{name: sized, quota: {bytes: 1.5TB}}]", "--dry-run").out)
+                .contains("bytes 1.5 TB");
+        assertThat(apply("tenants: [{name: sized, quota: {bytes: 1.5GiB}}]", "--dry-run").out)
+                .contains("bytes 1.5 GiB");
+    }
+
+    @Test
+    void anEmptyFileGetsAWarning() throws IOException {
+        Result result = apply("# Generated.\n\n", "--json");
+        assertThat(result.code).isZero();
+        assertThat(result.err).contains("state.yaml is empty");
+    }
+
     private void assertApplies(String yaml) throws IOException {
         Result first = apply(yaml, "--yes");
         assertThat(first.code).as(first.err + first.out).isZero();

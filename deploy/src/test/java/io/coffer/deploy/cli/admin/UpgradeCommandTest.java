@@ -24,7 +24,8 @@ final class UpgradeCommandTest extends AdminCommandFixture {
         assertThat(run("upgrade", "check")).isZero();
         assertThat(out.toString())
                 .contains("changed in 0.3.0: ", "backup.keep-deleted", "disks d1 are full", "disks d3 have failed")
-                .contains("accounts a2 are disabled", "tenants t1 are disabled")
+                .contains("accounts are disabled: a2.", "tenants are disabled: t1")
+                .endsWith("the upgrade is possible, but act on the notes above first\n")
                 .doesNotContain("0.2.0", "metaservers");
     }
 

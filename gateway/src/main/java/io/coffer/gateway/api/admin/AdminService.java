@@ -27,6 +27,7 @@ import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.web.Visits;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.AuditLog;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.http.Exchange;
@@ -155,6 +156,12 @@ public final class AdminService implements ExchangeHandler {
         String message = String.valueOf(failure.getMessage());
         return switch (failure) {
             case AdminException e -> e;
+            case RequestException e
+            when e.error() == RequestError.NO_SUCH_BUCKET && e.details().containsKey("BucketName") ->
+                new AdminException(
+                        e.error().status(),
+                        e.error().code(),
+                        "there is no bucket '" + e.details().get("BucketName") + "'");
             case RequestException e ->
                 new AdminException(e.error().status(), e.error().code(), message);
             case RefusedException e -> AdminException.of(e);

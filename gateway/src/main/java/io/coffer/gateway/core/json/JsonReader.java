@@ -125,6 +125,11 @@ public final class JsonReader {
     /** @param location where a document stops to be JSON */
     private static JsonException malformed(String text, TokenStreamLocation location) {
         int at = Math.clamp(location.getCharOffset(), 0, text.length());
+        String before = text.substring(0, at).stripTrailing();
+        if (before.endsWith(",") && (text.startsWith("]", at) || text.startsWith("}", at))) {
+            return JsonException.malformed(
+                    LookAlikes.place(text, before.length() - 1) + " has a comma after the last item");
+        }
         String unseen = at == text.length() ? null : unseen(text, at);
         return JsonException.malformed(unseen == null ? LookAlikes.place(text, at) + " isn't well-formed" : unseen);
     }

@@ -289,7 +289,9 @@ final class BucketPolicyTest {
         ``                                              | Policies must be valid JSON and the first byte must be '{'
         []                                              | Policies must be valid JSON and the first byte must be '{'
         {                                               | This policy contains invalid Json: line 1, column 2 isn't well-formed
-        {"Statement":[],}                               | This policy contains invalid Json: line 1, column 17 isn't well-formed
+        {"Statement":[],}                               | This policy contains invalid Json: line 1, column 16 has a comma after the last item
+        {"Statement":[{},  ]}                           | This policy contains invalid Json: line 1, column 17 has a comma after the last item
+        {"Statement":{"Effect":"Deny","Principal":"*","Action":"s3:*","Resource":"arn:aws:s3:::mine","Condition":{"DateLessThan":{"aws:CurrentTime":"2030-01-01T00:00:00+0000"}}}} | Invalid value for the condition DateLessThan: 2030-01-01T00:00:00+0000. Write it as 2030-01-01T00:00:00+00:00
         {"Statement":[]} x                              | This policy contains invalid Json: line 1, column 18 isn't well-formed
         {'Statement':[]}                                | This policy contains invalid Json: line 1, column 2 isn't well-formed
         {"Version":"2012-10-17"}                        | Missing required field Statement

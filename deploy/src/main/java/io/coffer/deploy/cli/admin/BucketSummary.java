@@ -1,0 +1,71 @@
+package io.coffer.deploy.cli.admin;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** One bucket with its usage, put together from the lists of the admin API. */
+record BucketSummary(JsonNode document) {
+    static BucketSummary read(AdminCommand admin, String name) throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            Optional<JsonNode> found;
+            try {
+                found = ofAnyAccount(client, name);
+            } catch (AdminFailure e) {
+                if (!e.code().equals("AccessDenied")) {
+                    throw e;
+                }
+                found = named(client.list(Map.of("contains", name, "usage", "true"), "own-buckets"), "name", name);
+            }
+            return new BucketSummary(
+                    found.orElseThrow(() -> new AdminFailure("there is no bucket '" + name + "'", "NoSuchBucket")));
+        }
+    }
+
+    /** As in the routes, a plain name may also mean a bucket that is unique only in the caller's tenant. */
+    private static Optional<JsonNode> ofAnyAccount(AdminClient client, String name) throws AdminFailure {
+        Optional<JsonNode> found = withUsage(client, name);
+        if (found.isPresent() || name.contains(":")) {
+            return found;
+        }
+        String tenant = client.get("whoami").path("tenant").asString("");
+        return tenant.isEmpty() ? found : withUsage(client, tenant + ":" + name);
+    }
+
+    private static Optional<JsonNode> withUsage(AdminClient client, String name) throws AdminFailure {
+        Optional<JsonNode> found = named(client.list(Map.of("prefix", name), "buckets"), "name", name);
+        if (found.isPresent() && found.get() instanceof ObjectNode bucket) {
+            String listed = bucket.path("name").asString(name);
+            // A name sorts before all that it is a prefix of, and the usage of those would take time.
+            Map<String, ?> first = new TreeMap<>(
+                    Map.of("prefix", listed, "account", bucket.path("ownerId").asString(""), "limit", "1"));
+            named(client.getWith(first, "usage").path("items"), "bucket", listed)
+                    .ifPresent(usage -> bucket.setAll(((ObjectNode) usage).without("bucket")));
+        }
+        return found;
+    }
+
+    private static Optional<JsonNode> named(JsonNode items, String member, String name) {
+        return items.valueStream()
+                .filter(item -> item.path(member).asString("").equalsIgnoreCase(name))
+                .findFirst();
+    }
+
+    String deletionQuestion(boolean withContents) {
+        String size = document.has("versions")
+                ? "has %s in %s objects with %s versions".formatted(text("bytes"), text("objects"), text("versions"))
+                : "has an unknown size";
+        return "The bucket %s belongs to the account %s, and %s.\n%s"
+                .formatted(
+                        text("name"),
+                        text("owner"),
+                        size,
+                        withContents ? "Delete it with all its contents?" : "Delete it if it is empty?");
+    }
+
+    private String text(String member) {
+        return Table.text(member, document.path(member));
+    }
+}

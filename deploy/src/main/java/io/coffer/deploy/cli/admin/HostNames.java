@@ -1,0 +1,84 @@
+package io.coffer.deploy.cli.admin;
+
+import io.coffer.common.cluster.Host;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Gives the rows of a table the names that operators use: {@code node}, {@code host}, and {@code disk} as {@code HOST:PATH}. It needs only the
+ * list of nodes, which the servers of every release have. Used by one command.
+ */
+final class HostNames {
+    /** The node of a single-node deployment has no name. */
+    private static final String UNNAMED_NODE = "server";
+
+    private record Names(String node, String host) {}
+
+    private final AdminClient client;
+    private final boolean isWanted;
+
+    /** By the ids and the names of the nodes. */
+    private final Map<String, Names> known = new HashMap<>();
+
+    private HostNames(AdminClient client, boolean isWanted) {
+        this.client = client;
+        this.isWanted = isWanted;
+    }
+
+    static HostNames of(AdminClient client) {
+        return new HostNames(client, true);
+    }
+
+    /** With {@code --json}, it leaves the items as the API has sent them. */
+    static HostNames forTables(AdminCommand admin, AdminClient client) {
+        return new HostNames(client, !admin.printsJson());
+    }
+
+    /** Changes the items, and returns them. */
+    JsonNode addTo(JsonNode items) {
+        if (!isWanted || items.isEmpty()) {
+            return items;
+        }
+        readNodes();
+        for (JsonNode item : items) {
+            String node = item.path("node").asString(item.path("nodeId").asString(""));
+            Names names = known.getOrDefault(node, new Names(node, node));
+            String path = item.path("path").asString("");
+            ((ObjectNode) item)
+                    .put("node", names.node)
+                    .put("host", names.host)
+                    .put("disk", path.isEmpty() ? item.path("diskId").asString(names.host) : names.host + ":" + path);
+        }
+        return items;
+    }
+
+    private void readNodes() {
+        JsonNode nodes;
+        try {
+            nodes = client.list(Map.of(), "nodes");
+        } catch (AdminFailure e) {
+            // A table is needed most while the cluster is in trouble, and NODE:PATH names a disk too.
+            return;
+        }
+        Map<String, String> hosts =
+                Host.names(nodes.valueStream().map(HostNames::location).collect(Collectors.toSet()));
+        for (JsonNode node : nodes) {
+            String name = node.path("name").asString("");
+            String id = node.path("nodeId").asString(name);
+            String label = !name.isEmpty() ? name : nodes.size() == 1 ? UNNAMED_NODE : id;
+            Names names =
+                    new Names(label, location(node).isEmpty() ? label : hosts.getOrDefault(location(node), label));
+            known.put(id, names);
+            known.put(label, names);
+        }
+    }
+
+    /** Empty unless it names a host. */
+    private static String location(JsonNode node) {
+        String location = node.path("location").asString("");
+        return location.matches("[^/]*/[^/]*/[^/]+") ? location : "";
+    }
+}
