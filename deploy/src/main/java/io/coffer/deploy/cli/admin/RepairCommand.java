@@ -17,7 +17,9 @@ final class RepairCommand extends Noun {
     int status() throws AdminFailure {
         Map<String, List<String>> tables = new LinkedHashMap<>();
         tables.put("exposure", List.of("spare", "missing", "volumes"));
-        tables.put("members", List.of("volumeId", "index", "spare", "state", "disk", "from?", "behindSince"));
+        tables.put(
+                "members",
+                List.of("volumeId", "index", "spare", "state", "disk", "from?", "behindSince", "behindSeconds"));
         try (AdminClient client = admin.client()) {
             JsonNode status = client.get("repair");
             HostNames.forTables(admin, client).addTo(status.path("members"));

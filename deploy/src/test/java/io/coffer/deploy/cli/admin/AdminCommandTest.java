@@ -287,8 +287,8 @@ final class AdminCommandTest extends AdminCommandFixture {
                         1      1        2
                         2      0        7
 
-                        VOLUME ID  INDEX  SPARE  STATE        NODE    PATH  FROM  BEHIND SINCE  BEHIND SECONDS
-                        4          2      1      CATCHING_UP  data-3  /a    -     t             40
+                        VOLUME ID  INDEX  SPARE  STATE        DISK       BEHIND SINCE  BEHIND SECONDS
+                        4          2      1      CATCHING_UP  data-3:/a  t             40
                         """);
         assertThat(run("repair")).isEqualTo(2);
     }
