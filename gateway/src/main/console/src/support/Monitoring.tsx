@@ -3,7 +3,7 @@ import { Download } from "lucide-react";
 import { useState } from "react";
 import { admin, answer } from "../api/admin";
 import { useSession } from "../session/useSession";
-import { AsCommand } from "../ui/Command";
+import { AsCommand, Snippet } from "../ui/Command";
 import { showFailure } from "../ui/notices";
 import { Section } from "../ui/Page";
 import { saveFile } from "../ui/saveFile";
@@ -17,6 +17,11 @@ export function Monitoring() {
   return (
     <>
       <Destinations />
+      {may("CreateScrapeConfig") && (
+        <Section title={t.prometheus} description={t.prometheusText}>
+          <Snippet text="coffer admin scrape-config --directory monitoring" label={t.prometheus} />
+        </Section>
+      )}
       <LogLevels />
       {may("GetSupportBundle") && <Bundle />}
     </>

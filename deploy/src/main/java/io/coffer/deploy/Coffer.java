@@ -12,6 +12,7 @@ import io.coffer.deploy.cli.pod.PodCommand;
 import io.coffer.deploy.cli.setup.JoinCommand;
 import io.coffer.deploy.cli.setup.SetupCommand;
 import io.coffer.deploy.cli.setup.ShareCommand;
+import io.coffer.deploy.observe.Journal;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.Collection;
@@ -72,7 +73,7 @@ public final class Coffer implements Callable<Integer> {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((wrong, _) -> wrongUsage(wrong))
                 .setExecutionExceptionHandler((failure, _, _) -> {
-                    System.err.println("coffer: " + reason(failure));
+                    Journal.printError(reason(failure));
                     return CommandLine.ExitCode.SOFTWARE;
                 })
                 .execute(args);

@@ -24,6 +24,9 @@ export const de: typeof en = {
   until: "Bis",
   allNodes: "Alle Knoten",
   duration: "Dauer",
+  prometheus: "Prometheus und Grafana",
+  prometheusText:
+    "Führen Sie diesen Befehl auf einem Host aus. Er schreibt eine Scrape-Konfiguration mit einem Token, das nur Metriken lesen kann, die Alarmregeln und ein Dashboard.",
   bundle: "Support-Paket",
   bundleText:
     "Eine ZIP-Datei mit dem Zustand des Clusters und den Einstellungen, Logs, Threads und Metriken seiner Knoten. Sie enthält keine Geheimnisse, aber ihre Logs können Konten, Buckets und Objekte nennen.",

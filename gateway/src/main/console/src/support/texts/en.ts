@@ -22,6 +22,9 @@ export const en = {
   until: "Until",
   allNodes: "All nodes",
   duration: "Duration",
+  prometheus: "Prometheus and Grafana",
+  prometheusText:
+    "Run this command on a host. It writes a scrape configuration with a token that can only read metrics, the alert rules and a dashboard.",
   bundle: "Support bundle",
   bundleText:
     "A ZIP file with the state of the cluster and the settings, logs, threads and metrics of its nodes. It has no secrets, but its logs may name accounts, buckets and objects.",

@@ -24,6 +24,9 @@ export const ko: typeof en = {
   until: "종료 시각",
   allNodes: "모든 노드",
   duration: "기간",
+  prometheus: "Prometheus 및 Grafana",
+  prometheusText:
+    "호스트에서 이 명령을 실행하세요. 메트릭만 읽을 수 있는 토큰이 포함된 스크레이프 설정과 경보 규칙, 대시보드를 파일로 저장합니다. 파일은 지정한 디렉터리에 생성됩니다.",
   bundle: "지원 번들",
   bundleText:
     "클러스터 상태와 각 노드의 설정, 로그, 스레드, 메트릭을 담은 ZIP 파일입니다. 비밀 정보는 없지만 로그에 계정, 버킷, 객체 이름이 포함될 수 있습니다.",

@@ -12,6 +12,7 @@ import io.coffer.gateway.api.admin.inspect.InspectionRoutes;
 import io.coffer.gateway.api.admin.inspect.SupportRoutes;
 import io.coffer.gateway.api.admin.inventory.InventoryRoutes;
 import io.coffer.gateway.api.admin.monitoring.MonitoringRoutes;
+import io.coffer.gateway.api.admin.monitoring.ScrapeRoutes;
 import io.coffer.gateway.api.admin.pair.PairRoutes;
 import io.coffer.gateway.api.admin.price.PriceRoutes;
 import io.coffer.gateway.api.admin.profile.ProfileRoutes;
@@ -100,6 +101,11 @@ final class AdminRoutes {
         routes.addAll(SplitRoutes.of(admin, reach));
         routes.addAll(MonitoringRoutes.of(
                 admin, features.alarmDelivery, features.health, features.history, features.branding));
+        routes.addAll(ScrapeRoutes.of(
+                admin,
+                features.scrapes,
+                parts.authority(),
+                !settings.console().metricsFrom().isEmpty()));
         routes.addAll(PriceRoutes.of(admin));
         routes.addAll(StatementRoutes.of(admin, reach, features.usageReports));
         routes.addAll(DeliveryRoutes.of(admin, callers, store.objects, access.addresses, features.domains, delivery));

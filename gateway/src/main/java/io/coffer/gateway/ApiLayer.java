@@ -13,6 +13,7 @@ import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.api.admin.AdminService;
 import io.coffer.gateway.api.admin.HealthService;
+import io.coffer.gateway.api.admin.ScrapeService;
 import io.coffer.gateway.api.bridge.S3Bridge;
 import io.coffer.gateway.api.console.ConsoleFiles;
 import io.coffer.gateway.api.console.SessionS3;
@@ -317,6 +318,7 @@ final class ApiLayer {
                         access.audit,
                         metering,
                         health,
+                        new ScrapeService(features.scrapes),
                         parts.clock()),
                 AdminRoutes.of(settings, parts, store, access, features, authenticator));
     }

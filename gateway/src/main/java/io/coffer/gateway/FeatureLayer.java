@@ -25,7 +25,11 @@ import io.coffer.gateway.feature.health.HardwareInventory;
 import io.coffer.gateway.feature.health.PublicMetrics;
 import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.history.Sample;
+import io.coffer.gateway.feature.inspect.HostMetrics;
 import io.coffer.gateway.feature.inspect.Inspection;
+import io.coffer.gateway.feature.inspect.ScrapeTargets;
+import io.coffer.gateway.feature.inspect.ScrapeToken;
+import io.coffer.gateway.feature.inspect.Scrapes;
 import io.coffer.gateway.feature.inventory.Inventories;
 import io.coffer.gateway.feature.quota.QuotaSurvey;
 import io.coffer.gateway.feature.quota.Quotas;
@@ -64,6 +68,7 @@ final class FeatureLayer implements Measured {
     final Domains domains;
     final Acme acme;
     final Inspection inspection;
+    final Scrapes scrapes;
     final RateLimits rateLimits;
     final RateShares rateShares;
     final StoredObjects stored;
@@ -155,6 +160,11 @@ final class FeatureLayer implements Measured {
                 parts.outbound().configured(),
                 clock)));
         inspection = Inspection.of(parts.local(), parts.sealer().sealer());
+        scrapes = new Scrapes(
+                new ScrapeToken(metadata, parts.sealer().sealer(), clock),
+                new ScrapeTargets(inspection.peers(), parts.map()),
+                new HostMetrics(
+                        inspection.peers().self(), parts.local().process(), inspection.processes(), parts.map()));
         // Gateway.startServingJobs starts the rate limits and the usage records, which a metaserver needs too.
         rateLimits = new RateLimits(metadata);
         rateShares = measured(new RateShares(rateLimits, inspection.peers(), Ticker.SYSTEM));
@@ -176,7 +186,8 @@ final class FeatureLayer implements Measured {
 
         backups = new BackupJobs(parts.metadata(), parts.sealer().sealer(), clock, parts.secrets());
         usage = measured(new TrafficRecorder(metadata, clock, parts.secrets().nextLong()));
-        StorageSampler storageSampler = new StorageSampler(metadata, store.maps, store.protections.configured(), clock);
+        StorageSampler storageSampler =
+                measured(new StorageSampler(metadata, store.maps, store.protections.configured(), clock));
         jobs.add(at -> storageSampler.job(at.share()));
         jobs.add(at -> new UsageRetention(metadata, at.share()).job());
 

@@ -41,6 +41,7 @@ import io.coffer.gateway.feature.delivery.cache.CacheSettings;
 import io.coffer.gateway.feature.domain.DomainWatch;
 import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.inspect.Inspection;
+import io.coffer.gateway.feature.inspect.ScrapeTargets;
 import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.extent.RepairRequests;
 import io.coffer.gateway.store.extent.StandInRounds;
@@ -250,6 +251,11 @@ public final class Gateway implements Measured {
     /** The listeners enter their ports here. */
     public ClientAddresses addresses() {
         return access.addresses;
+    }
+
+    /** The admin listener enters its port here. */
+    public ScrapeTargets scrapeTargets() {
+        return features.scrapes.targets();
     }
 
     /** Ends the responses that would last for minutes. It precedes the stop of the listeners. */

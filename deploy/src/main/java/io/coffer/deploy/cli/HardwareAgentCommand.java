@@ -5,6 +5,7 @@ import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
 import io.coffer.deploy.config.HardwareConfig;
 import io.coffer.deploy.hardware.HardwareAgent;
+import io.coffer.deploy.observe.Journal;
 import io.coffer.deploy.observe.ProcessLog;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -36,7 +37,7 @@ public final class HardwareAgentCommand implements Callable<Integer> {
                             ? ConfigSource.ofEnvironment(System.getenv(), ServerCommand.OTHER_VARIABLES)
                             : ConfigSource.ofFile(file, System.getenv(), ServerCommand.OTHER_VARIABLES));
         } catch (ConfigException e) {
-            System.err.println("coffer: " + e.getMessage());
+            Journal.printError(e.getMessage());
             return ExitCode.USAGE;
         }
         // The readings are replaced atomically, so a signal may end the process at any time.
@@ -46,8 +47,8 @@ public final class HardwareAgentCommand implements Callable<Integer> {
             signal.awaitEnd();
             return ExitCode.OK;
         } catch (IOException e) {
-            System.err.println("coffer: the hardware agent cannot start: "
-                    + (e.getClass() == IOException.class ? e.getMessage() : e));
+            Journal.printError(
+                    "the hardware agent cannot start: " + (e.getClass() == IOException.class ? e.getMessage() : e));
             return ExitCode.SOFTWARE;
         }
     }

@@ -16,6 +16,7 @@ import io.coffer.deploy.node.MetaserverProcess;
 import io.coffer.deploy.node.ProcessEnvironment;
 import io.coffer.deploy.node.RemovedNodeExit;
 import io.coffer.deploy.node.RoleProcess;
+import io.coffer.deploy.observe.Journal;
 import io.coffer.deploy.observe.ProcessLog;
 import io.coffer.deploy.observe.ServiceStatus;
 import java.io.File;
@@ -75,7 +76,7 @@ public final class RoleCommands {
                 ServerCommand.warnIfEmpty(file);
                 config = load();
             } catch (ConfigException | IllegalArgumentException e) {
-                System.err.println("coffer: " + e.getMessage());
+                Journal.printError(e.getMessage());
                 return WRONG_USAGE;
             }
             RemovedNodeExit removal = new RemovedNodeExit(() -> System.exit(RemovedNodeExit.EXIT_CODE));
@@ -98,7 +99,7 @@ public final class RoleCommands {
                 if (removal.tellIfCauseOf(e)) {
                     return RemovedNodeExit.EXIT_CODE;
                 }
-                System.err.println("coffer: " + e.getMessage());
+                Journal.printError(e.getMessage());
                 return FAILED;
             }
         }

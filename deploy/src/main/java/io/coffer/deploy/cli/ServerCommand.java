@@ -9,6 +9,7 @@ import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.SecretVariable;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.Journal;
 import io.coffer.deploy.observe.ProcessLog;
 import io.coffer.deploy.observe.ServiceStatus;
 import io.coffer.deploy.single.AcceptedLosses;
@@ -102,7 +103,7 @@ public final class ServerCommand implements Callable<Integer> {
             warnIfEmpty(file);
             config = config(environment);
         } catch (ConfigException | IllegalArgumentException e) {
-            System.err.println("coffer: " + e.getMessage());
+            Journal.printError(e.getMessage());
             return WRONG_USAGE;
         }
         ProcessLog.logResources();
@@ -110,7 +111,7 @@ public final class ServerCommand implements Callable<Integer> {
         try (StopSignal signal = StopSignal.listen(() -> DONE)) {
             return serve(config, environment, signal);
         } catch (StartException e) {
-            System.err.println("coffer: " + e.getMessage());
+            Journal.printError(e.getMessage());
             return FAILED;
         }
     }

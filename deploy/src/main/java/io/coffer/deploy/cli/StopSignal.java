@@ -1,6 +1,7 @@
 package io.coffer.deploy.cli;
 
 import io.coffer.common.concurrent.Threads;
+import io.coffer.deploy.observe.Journal;
 import io.coffer.deploy.observe.ServiceStatus;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -52,7 +53,7 @@ public final class StopSignal implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        System.err.println("coffer: the server did not stop in time, perhaps because a disk does not answer");
+        Journal.printError("the server did not stop in time, perhaps because a disk does not answer");
         return false;
     }
 

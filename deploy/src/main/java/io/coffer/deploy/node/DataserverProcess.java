@@ -130,6 +130,7 @@ public final class DataserverProcess implements RoleProcess {
             resources.add(relay.listen(context.scheduler(), peers));
             context.metrics().observe(server);
             context.metrics().observeMap(map);
+            resources.add(environment.local().offer(context.node(), context.metrics()));
             Endpoints.listenAdmin(
                     context,
                     config.admin().address(),

@@ -102,6 +102,7 @@ public final class GatewayProcess implements RoleProcess {
                     resources);
             context.metrics().observe(stores);
             context.metrics().observeMap(map);
+            context.metrics().findNeighboursBy(local::metricsOf);
             GatewayRole role = new GatewayRole(
                     context,
                     config.gateway(),

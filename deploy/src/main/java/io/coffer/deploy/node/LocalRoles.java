@@ -17,15 +17,18 @@ import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.rpc.PeerIdentity;
 import io.coffer.deploy.config.NodeConfig;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.Metrics;
 import io.coffer.metaserver.MetaServer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -44,6 +47,7 @@ public final class LocalRoles {
     private final CatchUp catchUp;
     private final CompletableFuture<Sponsor> sponsor = new CompletableFuture<>();
     private final CompletableFuture<MetaServer> metaserver = new CompletableFuture<>();
+    private final Map<NodeId, Metrics> metrics = new ConcurrentHashMap<>();
     private volatile boolean metaserverClosed;
     private volatile @Nullable Dataserver dataserver;
 
@@ -127,6 +131,16 @@ public final class LocalRoles {
     AutoCloseable offer(JoinedNode node, ChunkStore chunks) {
         dataserver = new Dataserver(node, node.identity().node(), chunks);
         return () -> dataserver = null;
+    }
+
+    /** Lets the gateway of this process read a node's metrics until the result is closed. */
+    AutoCloseable offer(NodeId node, Metrics ofNode) {
+        metrics.put(node, ofNode);
+        return () -> metrics.remove(node);
+    }
+
+    Optional<Metrics> metricsOf(NodeId node) {
+        return Optional.ofNullable(metrics.get(node));
     }
 
     /** Has the metaserver of this process, if there is one, send these heartbeats with its own. */

@@ -149,6 +149,7 @@ public final class MetaserverProcess implements RoleProcess {
                     List.of(config.node().directory()),
                     () -> new TreeMap<>(Map.of(BackupSource.CLUSTER_KEY, key.bytes())));
             this.admin = gateway.serveAdminOnly();
+            resources.add(environment.local().offer(context.node(), context.metrics()));
             environment.local().joined(node, metadata);
             started = true;
         } finally {

@@ -2,6 +2,7 @@ package io.coffer.deploy.observe;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.ClusterMetrics;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.access.request.RequestObserver;
@@ -11,8 +12,11 @@ import io.coffer.metaserver.MetaServer;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The metrics that a process exports to Prometheus. docs/reference/metrics.md has a line for each. */
@@ -22,10 +26,12 @@ public final class Metrics implements AutoCloseable {
     private final JvmGcMetrics collections = new JvmGcMetrics();
     private final MetricSet exported = new MetricSet();
     private final MeterBridge bridge = new MeterBridge(exported, registry);
+    private volatile Function<NodeId, Optional<Metrics>> neighbours = _ -> Optional.empty();
 
     public Metrics() {
         new JvmMemoryMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
+        new UptimeMetrics().bindTo(registry);
         collections.bindTo(registry);
     }
 
@@ -55,6 +61,15 @@ public final class Metrics implements AutoCloseable {
 
     public void observe(String name, HttpServer server) {
         exported.include(server, "endpoint", name);
+    }
+
+    /** Tells where the metrics of the other nodes in this process are. */
+    public void findNeighboursBy(Function<NodeId, Optional<Metrics>> finder) {
+        neighbours = finder;
+    }
+
+    Optional<Metrics> neighbour(NodeId node) {
+        return neighbours.apply(node);
     }
 
     /** Counts S3 requests. */

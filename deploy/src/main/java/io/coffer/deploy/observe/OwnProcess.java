@@ -1,5 +1,6 @@
 package io.coffer.deploy.observe;
 
+import io.coffer.common.id.NodeId;
 import io.coffer.deploy.config.ProgramVersion;
 import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.feature.inspect.ProcessView;
@@ -8,6 +9,8 @@ import java.lang.management.ThreadInfo;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The view of this process that operators get. It never shows the environment or the arguments, which may hold secrets. Thread-safe. */
 public final class OwnProcess implements ProcessView {
@@ -31,6 +34,11 @@ public final class OwnProcess implements ProcessView {
             case THREADS -> threads();
             case METRICS -> metrics.scrape();
         };
+    }
+
+    @Override
+    public Optional<Supplier<String>> neighbour(NodeId node) {
+        return metrics.neighbour(node).map(other -> other::scrape);
     }
 
     private static String version() {

@@ -7,6 +7,8 @@ import ch.qos.logback.classic.spi.StackTraceElementProxy;
 import ch.qos.logback.core.ConsoleAppender;
 import io.coffer.gateway.core.audit.Destination;
 import io.coffer.gateway.core.audit.Redaction;
+import java.io.FilterOutputStream;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -18,15 +20,30 @@ import org.jspecify.annotations.Nullable;
 public final class SafeConsole extends ConsoleAppender<ILoggingEvent> {
     private static final int MAX_CHARS = 8192;
 
+    /** The priority of the event that this thread is writing. */
+    private static final ScopedValue<Integer> PRIORITY = ScopedValue.newInstance();
+
     @Override
     public void setOutputStream(OutputStream target) {
-        super.setOutputStream(RecentLog.PROCESS.tee(target));
+        super.setOutputStream(RecentLog.PROCESS.tee(Journal.HAS_STANDARD_ERROR ? withPriorities(target) : target));
+    }
+
+    /** Each write is one whole event. */
+    static OutputStream withPriorities(OutputStream target) {
+        return new FilterOutputStream(target) {
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                out.write(Journal.marked(
+                        PRIORITY.orElse(Journal.ERROR), Arrays.copyOfRange(bytes, offset, offset + length)));
+            }
+        };
     }
 
     @Override
     protected void append(ILoggingEvent event) {
         // An audit record is safe already, and must stay whole.
-        super.append(Destination.UNDELIVERED.equals(event.getMessage()) ? event : safe(event));
+        ILoggingEvent written = Destination.UNDELIVERED.equals(event.getMessage()) ? event : safe(event);
+        ScopedValue.where(PRIORITY, Journal.priority(event.getLevel())).run(() -> super.append(written));
     }
 
     static ILoggingEvent safe(ILoggingEvent event) {

@@ -84,6 +84,7 @@ public final class GatewayEndpoints {
                         : Optional.empty(),
                 config.maxConnections(),
                 config.forwarded().before(gateway.admin()));
+        gateway.scrapeTargets().servedAt(admin.ports().getFirst());
         this.s3 = listen(
                 "s3",
                 ofS3,

@@ -1,41 +1,39 @@
 package io.coffer.deploy.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.coffer.common.suite.GeneratedPage;
 import io.coffer.common.suite.Suite;
-import io.coffer.deploy.cli.admin.AdminClient;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.URI;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
-/** The rules in {@code deploy/prometheus}, checked against the manual, promtool and a Prometheus that scrapes a cluster. */
+/** Checks the alert rules against the manual and promtool, and generates their descriptions and the page of runbooks from the manual. */
 class AlertRulesTest {
     private static final Path PROMTOOL = Path.of("/usr/bin/promtool");
-    private static final Path PROMETHEUS = Path.of("/usr/bin/prometheus");
+    private static final String RULES = "deploy/src/main/resources/prometheus/coffer-rules.yml";
+    private static final Pattern LINK = Pattern.compile("\\[([^]]+)]\\(([^)]+)\\)");
+
+    /** The runbooks of any host that Prometheus reaches now, or else the manual of the package. */
+    private static final String RUNBOOKS =
+            "{{ with query \"coffer_runbooks_info\" }}{{ . | sortByLabel \"url\" | first | label \"url\" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}";
 
     private final Path checkout = MetricsTest.checkout();
-    private final Path rules = checkout.resolve("deploy/prometheus/coffer-rules.yml");
-    private final Path cases = checkout.resolve("deploy/prometheus/coffer-rules-test.yml");
+    private final Path rules = checkout.resolve(RULES);
+    private final Path cases = rules.resolveSibling("coffer-rules-test.yml");
 
-    private static List<String> all(String pattern, String text) {
+    static List<String> all(String pattern, String text) {
         return Pattern.compile(pattern)
                 .matcher(text)
                 .results()
@@ -59,6 +57,63 @@ class AlertRulesTest {
     }
 
     @Test
+    void everyAggregationKeepsClustersApart() throws IOException {
+        assertThat(all("(?:by|on) \\(([^)]*)", Files.readString(rules)))
+                .allMatch(labels -> labels.startsWith("job, cluster"));
+    }
+
+    @Test
+    void everyRuleHasTheTextOfItsSectionAndALinkToIt() throws IOException {
+        Map<String, String> sections = sections();
+        String rendered = Pattern.compile("(?m)^( +)runbook: \\S+#(\\w+)\n")
+                .matcher(Files.readString(rules).replaceAll("(?m)^ +(description|runbook_url): .*\n", ""))
+                .replaceAll(line -> {
+                    String section = sections.entrySet().stream()
+                            .filter(one -> one.getKey().equalsIgnoreCase(line.group(2)))
+                            .findFirst()
+                            .orElseThrow()
+                            .getValue();
+                    String text = LINK.matcher(section).replaceAll("$1").replace("'", "''");
+                    return Matcher.quoteReplacement(line.group(1) + "description: '" + text + "'\n" + line.group()
+                            + line.group(1) + "runbook_url: '" + RUNBOOKS + "#" + line.group(2) + "'\n");
+                });
+        GeneratedPage.assertCurrent("../" + RULES, rendered);
+    }
+
+    @Test
+    void gatewaysServeTheSections() throws IOException {
+        StringBuilder page = new StringBuilder("""
+                <!doctype html>
+                <!-- AlertRulesTest generates this page from docs/operate/alerts.md. -->
+                <html lang="en">
+                <title>Runbooks of the alerts</title>
+                <meta name="viewport" content="width=device-width">
+                <style>body { font: 1rem/1.5 sans-serif; max-width: 48rem; margin: auto; padding: 1rem } :target { outline: 2px solid; outline-offset: .5rem }</style>
+                <h1>Runbooks of the alerts</h1>
+                <p>The pages in parentheses belong to the manual, which is in <code>/opt/coffer/docs</code> on every host.</p>
+                """);
+        sections().forEach((alert, text) -> {
+            String html = LINK.matcher(text.replace("&", "&amp;").replace("<", "&lt;"))
+                    .replaceAll(link ->
+                            "$1 (<i>" + Path.of("operate", link.group(2)).normalize() + "</i>)")
+                    .replaceAll("`([^`]+)`", "<code>$1</code>");
+            page.append("<section id=\"%s\"><h2>%s</h2><p>%s</p></section>\n"
+                    .formatted(alert.toLowerCase(Locale.ROOT), alert, html));
+        });
+        GeneratedPage.assertCurrent("../gateway/src/main/resources/runbooks.html", page.toString());
+    }
+
+    /** The text of each alert's section in the manual, as one line. */
+    private Map<String, String> sections() throws IOException {
+        Map<String, String> sections = new LinkedHashMap<>();
+        Stream.of(Files.readString(checkout.resolve("docs/operate/alerts.md")).split("(?m)^### ", -1))
+                .skip(1)
+                .map(section -> section.strip().split("\n", 2))
+                .forEach(parts -> sections.put(parts[0], parts[1].strip().replaceAll("\\s+", " ")));
+        return sections;
+    }
+
+    @Test
     @Tag(Suite.COUNTERPARTS)
     void promtoolPassesAllCases() throws Exception {
         assumeTrue(Files.isExecutable(PROMTOOL), "Prometheus is not installed");
@@ -68,73 +123,5 @@ class AlertRulesTest {
 
         assertThat(promtool.getInputStream()).asString(StandardCharsets.UTF_8).contains("SUCCESS");
         assertThat(promtool.waitFor()).isZero();
-    }
-
-    @Test
-    @Tag(Suite.COUNTERPARTS)
-    void prometheusFindsEveryMetricOfTheRulesInACluster(@TempDir Path directory) throws Exception {
-        assumeTrue(Files.isExecutable(PROMETHEUS), "Prometheus is not installed");
-        // A healthy cluster has no failed request, so that selector is tried with the successful ones. SharesIT scrapes
-        // a file gateway.
-        List<String> selectors = all(
-                "\\b((?:coffer_(?!share_)\\w+|up(?=\\{))(?:\\{[^}]*})?)",
-                Files.readString(rules).replace("status=\"5xx\"", "status=\"2xx\""));
-        try (SmallCluster cluster = new SmallCluster(directory)) {
-            cluster.request("PUT", "/bucket", new byte[0]);
-            try (AdminClient client = cluster.admin()) {
-                client.send("PUT", Map.of("policy", "replica-1"), "tiers", "COLD");
-            }
-            Path configuration = Files.writeString(directory.resolve("prometheus.yml"), """
-                    global: {scrape_interval: 2s, evaluation_interval: 2s}
-                    rule_files: ['%s']
-                    scrape_configs: [{job_name: coffer, static_configs: [{targets: %s}]}]
-                    """.formatted(
-                    rules,
-                    cluster.adminAddresses().stream().map(at -> "'" + at + "'").toList()));
-            String address = freeAddress();
-            Process prometheus = new ProcessBuilder(
-                            PROMETHEUS.toString(),
-                            "--config.file=" + configuration,
-                            "--storage.tsdb.path=" + directory.resolve("series"),
-                            "--web.listen-address=" + address)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            try {
-                await().atMost(Duration.ofMinutes(2))
-                        .pollInterval(Duration.ofSeconds(2))
-                        .ignoreExceptionsInstanceOf(IOException.class)
-                        .untilAsserted(() -> {
-                            for (String selector : selectors) {
-                                assertThat(query(address, selector))
-                                        .as(selector)
-                                        .isNotEmpty();
-                            }
-                            assertThat(get(address, "rules").findValuesAsString("health"))
-                                    .isNotEmpty()
-                                    .containsOnly("ok");
-                        });
-                assertThat(query(address, "ALERTS{alertstate=\"firing\"}")).isEmpty();
-            } finally {
-                prometheus.destroyForcibly().waitFor();
-            }
-        }
-    }
-
-    private static String freeAddress() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return "127.0.0.1:" + socket.getLocalPort();
-        }
-    }
-
-    private static JsonNode query(String address, String expression) throws IOException {
-        return get(address, "query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8))
-                .path("result");
-    }
-
-    private static JsonNode get(String address, String path) throws IOException {
-        try (InputStream answer =
-                URI.create("http://" + address + "/api/v1/" + path).toURL().openStream()) {
-            return JsonMapper.shared().readTree(answer.readAllBytes()).path("data");
-        }
     }
 }

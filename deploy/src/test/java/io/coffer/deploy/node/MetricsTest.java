@@ -90,6 +90,10 @@ class MetricsTest {
             await().until(() -> cluster.metrics("gateway")
                     .contains("coffer_rate_limit{kind=\"bucket\",name=\"bucket\",resource=\"lists\"} 1000"));
 
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() ->
+                            cluster.metrics("gateway").contains("coffer_bucket_size_bytes{bucket=\"bucket\"} 100000"));
+
             String metaserver = cluster.metrics("metaserver");
             assertThat(value(metaserver, "coffer_metadata_leads{group=\"0\"}")).isEqualTo(1);
             assertThat(value(metaserver, "coffer_metadata_leads{group=\"1\"}"))
@@ -141,7 +145,8 @@ class MetricsTest {
         String page = Files.readString(checkout().resolve("docs/reference/metrics.md"), StandardCharsets.UTF_8);
         assertThat(all(DOCUMENTED, page)).isEqualTo(all(EXPORTED, scraped.toString()));
         GeneratedPage.assertCurrent("reference/metrics.md", withCurrentRows(page, scraped.toString()));
-        String dashboard = Files.readString(checkout().resolve("deploy/grafana/coffer.json"), StandardCharsets.UTF_8);
+        String dashboard = Files.readString(
+                checkout().resolve("deploy/src/main/resources/grafana/coffer.json"), StandardCharsets.UTF_8);
         assertThat(all(USED, dashboard)).isNotEmpty().isSubsetOf(samples(scraped.toString()));
     }
 

@@ -45,6 +45,7 @@ public final class AdminCommand implements Callable<Integer> {
             CommandGroup.of(
                     "Watch and troubleshoot",
                     AlarmCommand.class,
+                    ScrapeConfigCommand.class,
                     JobCommand.class,
                     InspectionCommands.Requests.class,
                     TraceCommand.class,
@@ -394,18 +395,34 @@ public final class AdminCommand implements Callable<Integer> {
     }
 
     Trust trust() throws AdminFailure {
-        String trusted = ca != null ? ca : hostDefaults().map(HostDefaults::ca).orElse("");
-        if (ca == null && trusted.isEmpty()) {
-            return Trust.SYSTEM;
-        }
-        File file = new File(trusted).getAbsoluteFile();
+        Optional<byte[]> pem = trustedCertificates();
         try {
-            byte[] pem = SavedText.toUtf8(
-                    RealFileSystem.portable(file.getParent()).readSmall(file.getName(), MAX_PEM_BYTES));
-            return Trust.ofPem(pem);
+            return pem.isEmpty() ? Trust.SYSTEM : Trust.ofPem(pem.get());
         } catch (IOException | GeneralSecurityException e) {
-            throw new AdminFailure("can't read certificates from " + trusted + ": " + e.getMessage());
+            throw unreadableCertificates(e);
         }
+    }
+
+    /** In PEM; empty for those of the JDK. */
+    Optional<byte[]> trustedCertificates() throws AdminFailure {
+        if (ca == null && trustedFile().isEmpty()) {
+            return Optional.empty();
+        }
+        File file = new File(trustedFile()).getAbsoluteFile();
+        try {
+            return Optional.of(SavedText.toUtf8(
+                    RealFileSystem.portable(file.getParent()).readSmall(file.getName(), MAX_PEM_BYTES)));
+        } catch (IOException e) {
+            throw unreadableCertificates(e);
+        }
+    }
+
+    private String trustedFile() {
+        return ca != null ? ca : hostDefaults().map(HostDefaults::ca).orElse("");
+    }
+
+    private AdminFailure unreadableCertificates(Exception cause) {
+        return new AdminFailure("can't read certificates from " + trustedFile() + ": " + cause.getMessage());
     }
 
     void askAt(Terminal terminal) {

@@ -90,6 +90,7 @@ public final class AdminService implements ExchangeHandler {
             AuditLog audit,
             Metering metering,
             HealthService health,
+            ScrapeService scrapes,
             InstantSource clock) {}
 
     public AdminService(Parts parts, List<Route> routes) {
@@ -195,7 +196,7 @@ public final class AdminService implements ExchangeHandler {
         RequestHead head = exchange.head();
         Request request = Request.parse(head.method(), head.target(), head.headers(), null);
         boolean reads = head.method().equals("GET") || head.method().equals("HEAD");
-        if (request.path().equals("/metrics")
+        if ((request.path().equals("/metrics") || request.path().startsWith("/metrics/"))
                 && !parts.browsers()
                         .settings()
                         .showsMetricsTo(exchange.peer().address().getAddress())) {
@@ -203,6 +204,9 @@ public final class AdminService implements ExchangeHandler {
         }
         if (reads) {
             Optional<HealthService.Answer> said = parts.health().at(request.path());
+            if (said.isEmpty()) {
+                said = parts.scrapes().at(request, exchange.peer().secure());
+            }
             if (said.isPresent()) {
                 return new Answer(
                         said.get().status(),

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  */
 public final class HealthService implements ExchangeHandler {
     private static final String TEXT = "text/plain; charset=utf-8";
-    private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
+    static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
 
     private final Supplier<Optional<String>> readiness;
     private final Supplier<String> metrics;

@@ -26,6 +26,10 @@ public final class PublicMetrics {
     private static final Predicate<String> NAMES_CUSTOMER =
             Pattern.compile("^(# \\w+ )?coffer_(quota|rate)_").asPredicate();
 
+    /** No earlier release has served these series, so they always need a limit on the readers. */
+    private static final Pattern OF_BUCKETS =
+            Pattern.compile("^(# \\w+ )?coffer_bucket_.*\n", Pattern.MULTILINE | Pattern.UNIX_LINES);
+
     private final Supplier<String> all;
     private final boolean limited;
     private final NamedValue<String, RequestException> mark;
@@ -44,7 +48,7 @@ public final class PublicMetrics {
     }
 
     public String text() {
-        String text = all.get();
+        String text = limited ? all.get() : OF_BUCKETS.matcher(all.get()).replaceAll("");
         if (limited || !namesCustomers(text) || isOpen()) {
             return text;
         }

@@ -1,8 +1,11 @@
 package io.coffer.gateway.feature.inspect;
 
+import io.coffer.common.id.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The logging and the inner state of this process. No text of it contains a secret. Thread-safe. */
 public interface ProcessView {
@@ -55,6 +58,11 @@ public interface ProcessView {
     }
 
     String read(Part part);
+
+    /** The metrics of another node; empty unless it runs in this process. */
+    default Optional<Supplier<String>> neighbour(NodeId node) {
+        return Optional.empty();
+    }
 
     List<ChangedLevel> levels();
 

@@ -16,6 +16,9 @@ public final class Processes {
     /** Even if every character takes three bytes, an answer fits into a message of the relay. */
     static final int MAX_REPORT_CHARS = 1 << 20;
 
+    /** The last line of a report that was too long. */
+    static final String TRUNCATED = "[truncated]\n";
+
     private static final int MAX_WAITING_REPORTS = 8;
 
     private final Peers peers;
@@ -94,7 +97,7 @@ public final class Processes {
         return new Report(
                 text.length() <= MAX_REPORT_CHARS
                         ? text
-                        : text.substring(0, text.lastIndexOf('\n', MAX_REPORT_CHARS) + 1) + "[truncated]\n");
+                        : text.substring(0, text.lastIndexOf('\n', MAX_REPORT_CHARS) + 1) + TRUNCATED);
     }
 
     private Levels answer(LevelQuestion question) {

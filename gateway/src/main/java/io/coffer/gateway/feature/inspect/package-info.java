@@ -1,5 +1,5 @@
 /**
- * Collects the audit records, requests, reports and log levels of all nodes, each of which keeps only its own.
+ * Collects the audit records, requests, reports, metrics and log levels of all nodes, each of which keeps only its own.
  *
  * <p>May use: Jackson.
  */

@@ -16,6 +16,8 @@ import io.coffer.common.metadata.usage.ListPartitionSizes;
 import io.coffer.common.metadata.usage.SizesReply;
 import io.coffer.common.metadata.usage.UsageCommand;
 import io.coffer.common.metadata.usage.UsageQuery;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.GatewayShare;
@@ -36,7 +38,7 @@ import java.util.function.LongFunction;
  * Compares the counters of all buckets with their recorded sizes, and records the differences. One gateway does it. A pass depends on no
  * earlier one, so it also corrects the records after an upgrade, a restore or a race with another gateway.
  */
-public final class StorageSampler {
+public final class StorageSampler implements Measured {
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(10);
     private static final Duration PAUSE_PER_BUCKET = Duration.ofMillis(3);
 
@@ -44,6 +46,7 @@ public final class StorageSampler {
     private final ClusterMapCache maps;
     private final String defaultPolicy;
     private final InstantSource clock;
+    private final LargestBuckets largest;
 
     private volatile int buckets;
     private volatile OptionalLong objects = OptionalLong.empty();
@@ -55,6 +58,12 @@ public final class StorageSampler {
         this.maps = maps;
         this.defaultPolicy = defaultPolicy;
         this.clock = clock;
+        this.largest = new LargestBuckets(metadata);
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return largest.metrics();
     }
 
     public Job job(GatewayShare.Source share) {
@@ -74,6 +83,7 @@ public final class StorageSampler {
     public void sample(GatewayShare.Source share) throws RefusedException, RequestException {
         if (!share.get().test(0) || !metadata.hasReached(KnownVersions.RELEASE_0_3)) {
             objects = OptionalLong.empty();
+            largest.update(Map.of());
             return;
         }
         Map<BucketId, Quantity> recorded =
@@ -98,6 +108,7 @@ public final class StorageSampler {
                     defaultPolicy,
                     changed.subList(i, Math.min(changed.size(), i + UsageCommand.BATCH))));
         }
+        largest.update(actual);
     }
 
     /** Each key is counted exactly once: a group that has forked meanwhile is read again. */

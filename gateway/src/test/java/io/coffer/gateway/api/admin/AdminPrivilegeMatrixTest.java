@@ -251,6 +251,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             F         POST certificates/renew {'name':'s3.example.org'}
             FOR       GET alarm-destinations
             FO        POST alarm-destinations/test
+            FO        POST scrape-config {}
             FOR       POST trace
             FOR       GET trace?after=0
             FOR       GET log-levels

@@ -360,6 +360,15 @@ final class AlarmsTest extends AdminFixture {
     }
 
     @Test
+    void evenAStoreOfAnEarlierReleaseNamesItsLargestBucketsOnlyToListedReaders() throws Exception {
+        scraped = "# TYPE coffer_bucket_objects gauge\ncoffer_bucket_objects{bucket=\"photos\"} 1\ncoffer_up 1\n";
+
+        expect();
+        assertThat(unsigned("GET", "/metrics").text()).isEqualTo("coffer_up 1\n");
+        assertThat(new PublicMetrics(metadata, () -> scraped, true).text()).isEqualTo(scraped);
+    }
+
+    @Test
     void orphansAwaitADecision() throws Exception {
         HeldOrphans held = HeldOrphans.NONE.with(
                 disk(0), List.of(new HeldOrphans.Item(disk(0), HeldOrphans.Reason.MANY, 1, 10, false)));

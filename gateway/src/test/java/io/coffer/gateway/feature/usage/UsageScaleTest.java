@@ -139,6 +139,7 @@ final class UsageScaleTest {
             StorageSampler sampler = new StorageSampler(
                     metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), "ec-4+2", clock);
             timed("first sample", () -> sampler.sample(() -> _ -> true));
+            assertThat(sampler.metrics().series()).hasSize(2 * LargestBuckets.COUNT);
             long before = groups.systemBytes();
             timed("one active hour of each bucket on each day", () -> serveAMonth(meters));
             System.out.printf(

@@ -59,9 +59,33 @@ tests:
       - {series: 'up{job="coffer", instance="gw-1"}', values: 0x10}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
-        eval_time: 4m
+        eval_time: 8m
         exp_samples:
           - {labels: '{alertname="CofferAllProcessesDown"}', value: 1}
+
+  # The host a-2 is dead, and its cluster knows it. The host b-2 runs, but Prometheus cannot reach it. In the cluster c, a gateway cannot reach a node.
+  - name: A dead host fires one alert, and clusters are kept apart
+    interval: 1m
+    input_series:
+      - {series: 'up{job="coffer-x", cluster="a", instance="a-1:9001"}', values: 1x30}
+      - {series: 'up{job="coffer-x", cluster="a", instance="a-2:9001"}', values: 0x30}
+      - {series: 'coffer_node_scraped{job="coffer-x", cluster="a", instance="a-1"}', values: 1x30}
+      - {series: 'coffer_nodes{job="coffer-x", cluster="a", role="metaserver", state="up"}', values: 1x30}
+      - {series: 'coffer_nodes{job="coffer-x", cluster="a", role="metaserver", state="down"}', values: 1x30}
+      - {series: 'coffer_raft_follower_lag_entries{job="coffer-x", cluster="a", group="1"}', values: 20000x30}
+      - {series: 'coffer_alarms{job="coffer-x", cluster="a", kind="node_down", severity="warning"}', values: 1x30}
+      - {series: 'up{job="coffer-x", cluster="b", instance="b-1:9001"}', values: 1x30}
+      - {series: 'up{job="coffer-x", cluster="b", instance="b-2:9001"}', values: 0x30}
+      - {series: 'coffer_node_scraped{job="coffer-x", cluster="b", instance="b-1"}', values: 1x30}
+      - {series: 'coffer_nodes{job="coffer-x", cluster="b", role="metaserver", state="up"}', values: 2x30}
+      - {series: 'coffer_node_scraped{job="coffer-x", cluster="c", instance="c-2"}', values: 0x30}
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples:
+          - {labels: '{alertname="CofferWarning", cluster="a"}', value: 1}
+          - {labels: '{alertname="CofferProcessDown", cluster="b"}', value: 1}
+          - {labels: '{alertname="CofferProcessDown", cluster="c"}', value: 1}
 
   - name: A group has stopped, and a restart does not hide damage or a difference
     interval: 1m

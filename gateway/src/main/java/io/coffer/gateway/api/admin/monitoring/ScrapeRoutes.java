@@ -1,0 +1,68 @@
+package io.coffer.gateway.api.admin.monitoring;
+
+import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
+import static io.coffer.gateway.api.admin.route.Route.route;
+
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.feature.inspect.Scrapes;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The route for the facts of a scrape configuration. */
+public final class ScrapeRoutes {
+    private ScrapeRoutes() {}
+
+    /**
+     * @param authority the certificate of the cluster's authority in PEM; empty in a single-node deployment
+     * @param limited whether this process serves metrics only to listed addresses
+     */
+    record ScrapeConfig(
+            String clusterId,
+            boolean singleNode,
+            List<ScrapeTarget> targets,
+            String token,
+            String authority,
+            boolean limited) {}
+
+    record ScrapeTarget(String address, boolean secure, boolean up, boolean loopback) {}
+
+    public static List<Route> of(
+            AdminParts parts, Scrapes scrapes, Supplier<Optional<X509Certificate>> authority, boolean limited) {
+        return List.of(route(
+                        "CreateScrapeConfig",
+                        "POST scrape-config",
+                        OPERATIONS,
+                        "Returns the targets for Prometheus, the cluster's authority, and a token that can only read metrics.")
+                .body(Field.flag("newToken", "Revoke all earlier tokens."))
+                .answers(
+                        ScrapeConfig.class,
+                        request -> new ScrapeConfig(
+                                parts.metadata().clusterId(),
+                                scrapes.targets().isSingleNode(),
+                                scrapes.targets().all().stream()
+                                        .map(one ->
+                                                new ScrapeTarget(one.address(), one.secure(), one.up(), one.loopback()))
+                                        .toList(),
+                                request.flag("newToken")
+                                        ? scrapes.token().replace()
+                                        : scrapes.token().current(),
+                                authority.get().map(ScrapeRoutes::pem).orElse(""),
+                                limited)));
+    }
+
+    private static String pem(X509Certificate certificate) {
+        try {
+            return "-----BEGIN CERTIFICATE-----\n"
+                    + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(certificate.getEncoded())
+                    + "\n-----END CERTIFICATE-----\n";
+        } catch (CertificateEncodingException e) {
+            throw new IllegalStateException("a parsed certificate can be encoded", e);
+        }
+    }
+}

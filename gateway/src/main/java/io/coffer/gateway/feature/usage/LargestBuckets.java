@@ -1,0 +1,83 @@
+package io.coffer.gateway.feature.usage;
+
+import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.quota.Quantity;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+
+/** The metrics of the largest buckets. Their number is fixed, and a bucket's name is looked up only when it joins them. One thread updates them. */
+final class LargestBuckets implements Measured {
+    static final int COUNT = 20;
+
+    private static final Comparator<Map.Entry<BucketId, Quantity>> SMALLEST_FIRST =
+            Comparator.<Map.Entry<BucketId, Quantity>>comparingLong(
+                            entry -> entry.getValue().bytes())
+                    .thenComparing(Map.Entry::getKey);
+
+    private final MetricSet metrics = new MetricSet();
+    private final MetadataService metadata;
+    private volatile Map<BucketId, Sized> largest = Map.of();
+
+    private record Sized(String name, Quantity size) {}
+
+    LargestBuckets(MetadataService metadata) {
+        this.metadata = metadata;
+        metrics.onScrape(scrape -> largest.values().forEach(bucket -> {
+            MetricSet series = scrape.labelled("bucket", bucket.name());
+            series.gauge(
+                    "coffer.bucket.size.bytes",
+                    "The size of one of the " + COUNT + " largest buckets, as quotas count it; from one gateway",
+                    bucket.size()::bytes);
+            series.gauge(
+                    "coffer.bucket.objects",
+                    "The objects of that bucket, as quotas count them",
+                    bucket.size()::objects);
+        }));
+    }
+
+    void update(Map<BucketId, Quantity> sizes) throws RefusedException, RequestException {
+        PriorityQueue<Map.Entry<BucketId, Quantity>> top = new PriorityQueue<>(SMALLEST_FIRST);
+        for (Map.Entry<BucketId, Quantity> entry : sizes.entrySet()) {
+            if (entry.getValue().bytes() > 0 && top.add(entry) && top.size() > COUNT) {
+                top.remove();
+            }
+        }
+        Map<BucketId, Sized> next = new HashMap<>();
+        for (Map.Entry<BucketId, Quantity> entry : top) {
+            nameOf(entry.getKey()).ifPresent(name -> next.put(entry.getKey(), new Sized(name, entry.getValue())));
+        }
+        largest = next;
+    }
+
+    /** Empty if the bucket was deleted meanwhile. */
+    private Optional<String> nameOf(BucketId id) throws RefusedException, RequestException {
+        Sized known = largest.get(id);
+        if (known != null) {
+            return Optional.of(known.name());
+        }
+        try {
+            return Optional.of(
+                    metadata.query(new BucketQuery.GetBucketById(id)).bucket().qualifiedName());
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.NO_SUCH_BUCKET) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return metrics;
+    }
+}
