@@ -319,6 +319,7 @@ final class ApiLayer {
                         metering,
                         health,
                         new ScrapeService(features.scrapes),
+                        features.health::outage,
                         parts.clock()),
                 AdminRoutes.of(settings, parts, store, access, features, authenticator));
     }

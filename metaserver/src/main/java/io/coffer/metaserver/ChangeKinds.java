@@ -22,6 +22,7 @@ final class ChangeKinds {
             ValueNames.CERTIFICATES,
             ValueNames.DRIVES,
             ValueNames.ALARM_LEDGER,
+            ValueNames.ALARM_ONSETS,
             ValueNames.BACKUP_MARKS);
 
     private ChangeKinds() {}

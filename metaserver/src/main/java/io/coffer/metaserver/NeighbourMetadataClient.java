@@ -1,5 +1,6 @@
 package io.coffer.metaserver;
 
+import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
@@ -11,6 +12,7 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.common.rpc.PeerIdentity;
 import io.coffer.metaserver.rpc.CallerRights;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -52,6 +54,11 @@ final class NeighbourMetadataClient implements MetadataClient {
     @Override
     public long birthMillis(long nowMillis) {
         return shortcut.birthMillis(nowMillis);
+    }
+
+    @Override
+    public List<Node> silentMetaservers() {
+        return remote.silentMetaservers();
     }
 
     @Override

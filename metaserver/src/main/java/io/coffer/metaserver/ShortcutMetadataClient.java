@@ -1,5 +1,6 @@
 package io.coffer.metaserver;
 
+import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
@@ -9,6 +10,7 @@ import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.object.SnapshotQuery;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -45,6 +47,11 @@ final class ShortcutMetadataClient implements MetadataClient {
     @Override
     public long birthMillis(long nowMillis) {
         return Math.max(local.birthMillis(nowMillis), remote.birthMillis(nowMillis));
+    }
+
+    @Override
+    public List<Node> silentMetaservers() {
+        return remote.silentMetaservers();
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.coffer.common.metadata;
 
+import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -34,6 +36,11 @@ public interface MetadataClient {
     /** The metaserver that has last answered this client as a group's leader, if it is known. */
     default Optional<NodeId> lastLeader(GroupId group) {
         return Optional.empty();
+    }
+
+    /** The metaservers whose last connection from this client has failed. This is known even while no group answers. */
+    default List<Node> silentMetaservers() {
+        return List.of();
     }
 
     /** Tells when the groups have last changed. */

@@ -58,8 +58,9 @@ final class Obstacles {
         }
         String away = awayNodes(map, unsettled, false);
         if (!away.isEmpty()) {
-            found.add("no answer from " + away
-                    + ": start it, or its members are rebuilt elsewhere after liveness.lost-after");
+            found.add(
+                    "no answer from " + away
+                            + ": start it; its members are rebuilt only once it counts as lost, and if other disks have a place for them");
         }
         String full = names(unsettled.stream()
                 .filter(member -> !isAbsent(member))

@@ -181,6 +181,11 @@ public final class LocalRoles {
         }
 
         @Override
+        public List<Node> silentMetaservers() {
+            return current.get().silentMetaservers();
+        }
+
+        @Override
         public Optional<NodeId> lastLeader(GroupId group) {
             return current.get().lastLeader(group);
         }

@@ -61,7 +61,9 @@ final class AnsibleRoleIT {
             SystemdHost first = hosts.getFirst();
             await().atMost(Duration.ofMinutes(10))
                     .pollInterval(Duration.ofSeconds(5))
-                    .until(() -> first.attempt("coffer admin status").output().matches("(?s).*ready +true.*WHOLE.*")
+                    .until(() -> first.attempt("coffer admin status")
+                                    .output()
+                                    .matches("(?s)(?!.*not ready).*redundancy +WHOLE.*")
                             && first.attempt("coffer admin bucket list")
                                     .output()
                                     .contains("declared"));
@@ -103,7 +105,7 @@ final class AnsibleRoleIT {
         hosts.get(2).sh("systemctl stop coffer-node");
         await().atMost(Duration.ofMinutes(5))
                 .until(() ->
-                        hosts.getFirst().attempt("coffer admin status").output().matches("(?s).*nodesDown +3.*"));
+                        hosts.getFirst().attempt("coffer admin status").output().matches("(?s).*HOST_DOWN.*"));
         List<String> before = processes();
         assertThat(play(2, "--limit=host-2", "--extra-vars", CHANGED, "--extra-vars=coffer_wait_seconds=2"))
                 .contains("host-3-metaserver, which is down");

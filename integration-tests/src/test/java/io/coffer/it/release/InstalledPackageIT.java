@@ -66,7 +66,8 @@ class InstalledPackageIT {
         assertThat(host.sh("ps -o user= -p $(" + MAIN_PROCESS + ")")).isEqualTo("coffer\n");
         assertThat(status("coffer-server")).startsWith("ready: S3 on http://127.0.0.1:9500");
         assertThat(host.sh("runuser -u nobody env " + KEYS + " coffer admin status"))
-                .containsPattern("ready +true");
+                .containsPattern("redundancy +WHOLE")
+                .doesNotContain("not ready");
 
         host.reboot();
         assertThat(host.sh(READ)).isEqualTo("content");

@@ -1,13 +1,17 @@
 package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand.SetNodeState;
+import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.time.Ticker;
 import java.time.Duration;
 import java.util.HashMap;
@@ -32,6 +36,9 @@ final class NodeWatch implements Step {
     private final MaintenanceWatch maintenance;
 
     private boolean led;
+
+    /** Whether this leader has stored its {@link #lostAfter}. */
+    private boolean published;
 
     /** The observations of each node during this term as leader. */
     private final Map<NodeId, Seen> seen = new HashMap<>();
@@ -59,6 +66,7 @@ final class NodeWatch implements Step {
             heartbeats.forgetAll();
             seen.clear();
             led = true;
+            published = false;
         }
         ClusterMap map = calls.map();
         heartbeats.follow(map);
@@ -71,7 +79,23 @@ final class NodeWatch implements Step {
                 seen.computeIfPresent(node.id(), (id, before) -> new Seen(state, before.fromNanos()));
             }
         }
+        if (!published && map.nodes().values().stream().anyMatch(node -> node.state() == Node.State.DOWN)) {
+            publish();
+        }
         return Progress.DONE;
+    }
+
+    /** The alarms of the gateways say when the data of a node that is down are rebuilt. */
+    private void publish() throws MetadataUnavailableException, InterruptedException {
+        published = true;
+        try {
+            if (calls.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() >= KnownVersions.RELEASE_0_4) {
+                NamedValue.ofText(calls.systemGroup(), ValueNames.LOST_AFTER)
+                        .update(_ -> Long.toString(lostAfter.toSeconds()));
+            }
+        } catch (RefusedException e) {
+            LOG.debug("the time until a node is lost cannot be stored", e);
+        }
     }
 
     private Node.State state(ClusterMap map, Node node) {

@@ -109,6 +109,16 @@ final class Endpoint {
         }
     }
 
+    /** Whether its last connection has failed, and it has not been heard since. */
+    boolean hasFailed() {
+        lock.lock();
+        try {
+            return failures > 0;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private static ManagedChannelBuilder<?> withFixedWindow(ManagedChannelBuilder<?> builder) {
         return builder instanceof NettyChannelBuilder netty
                 ? netty.flowControlWindow(MetadataGrpcLimits.WINDOW_BYTES)

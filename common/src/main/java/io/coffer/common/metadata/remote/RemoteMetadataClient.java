@@ -2,6 +2,7 @@ package io.coffer.common.metadata.remote;
 
 import com.google.protobuf.MessageLite;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Node;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.concurrent.Outcomes;
 import io.coffer.common.id.GroupId;
@@ -92,6 +93,14 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
     /** The cluster map, kept up to date. */
     public ClusterMapWatch watch() {
         return watch;
+    }
+
+    @Override
+    public List<Node> silentMetaservers() {
+        return watch.current().nodes().values().stream()
+                .filter(node -> node.role() == Node.Role.METASERVER
+                        && endpoints.of(node.id()).filter(Endpoint::hasFailed).isPresent())
+                .toList();
     }
 
     @Override

@@ -211,6 +211,10 @@ public final class AdminCommand implements Callable<Integer> {
     int status() throws AdminFailure {
         try (AdminClient client = client()) {
             JsonNode status = client.get("status");
+            if (!json && HealthText.isJudged(status)) {
+                write(HealthText.status(status));
+                return 0;
+            }
             Set<String> emptyNotes = Stream.of("notReady", "unfinishedUpgrade")
                     .filter(note -> !json && status.path(note).asString("").isEmpty())
                     .collect(Collectors.toSet());
@@ -236,13 +240,15 @@ public final class AdminCommand implements Callable<Integer> {
     int health() throws AdminFailure {
         try (AdminClient client = client()) {
             JsonNode health = client.get("health");
+            if (!json && HealthText.isJudged(health)) {
+                write(HealthText.health(health));
+                return 0;
+            }
             if (json) {
                 print(health);
             } else if (health.path("capacity").isObject()) {
                 print(health.path("capacity"));
-                JsonNode tolerance = health.path("tolerance");
-                tolerance.forEach(row -> ((ObjectNode) row).set("toleratedFailures", row.path("failures")));
-                write('\n' + Table.of(tolerance, List.of("domain", "present", "toleratedFailures")));
+                write('\n' + HealthText.tolerance(health));
             }
             printAlarms(health.path("alarms"));
             if (!json && health.path("alarms").isEmpty()) {
@@ -252,6 +258,7 @@ public final class AdminCommand implements Callable<Integer> {
         return 0;
     }
 
+    /** For the servers of earlier releases, which do not fold their alarms. */
     private void printAlarms(JsonNode alarms) {
         if (!json) {
             alarms.forEach(alarm -> print("\n%s %s: %s\n  %s\n  %s"

@@ -22,6 +22,37 @@ final class MonitoringCommandsTest extends AdminCommandFixture {
     }
 
     @Test
+    void theStatusBeginsWithItsSummaryAndFoldsTheConsequences() {
+        answers.put("GET /v1/status", """
+                {"summary":"The host h is down. Reads work.","redundancy":"DEGRADED","version":"1.2.3","ready":true,
+                 "hosts":3,"hostsDown":1,"nodes":9,"nodesDown":3,"healthyDisks":6,"tolerance":[{"present":4}],
+                 "capacity":{"totalBytes":900,"freeBytes":600,"usableBytes":200,"dataBytes":10,"otherBytes":190,"unknownBytes":100},
+                 "causes":[{"kind":"HOST_DOWN","severity":"WARNING","subject":"h","since":"noon","problem":"The host h is down.",
+                            "impact":"Reads work.","remedy":"Start it.","consequences":[{"kind":"NODE_DOWN"},{"kind":"NODE_DOWN"}]}],
+                 "notices":[{"kind":"NO_BACKUP","severity":"NOTICE","subject":"b","problem":"There is none.","remedy":"Make one."}]}""");
+        assertThat(run("status")).isZero();
+        assertThat(out.toString()).isEqualTo("""
+                The host h is down. Reads work.
+
+                redundancy   DEGRADED
+                hosts        2 of 3 up, with 6 of 9 nodes
+                disks        4 of 6 working
+                used space   10 B of data, 190 B of other files and reserves, 100 B on silent nodes
+                free space   600 B of 900 B, for 200 B of objects
+                last backup  none
+                release      1.2.3
+
+                WARNING HOST_DOWN: h, since noon
+                  Start it.
+                  Consequences: NODE_DOWN
+
+                NOTICE NO_BACKUP: b
+                  There is none.
+                  Make one.
+                """);
+    }
+
+    @Test
     void theHealthIsShownWithoutMetadata() {
         answers.put("GET /v1/health", "{" + ALARMS + ",\"tolerance\":[],\"capacity\":null}");
         assertThat(run("health")).isZero();

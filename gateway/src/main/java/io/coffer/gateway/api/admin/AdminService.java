@@ -49,6 +49,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,7 +81,10 @@ public final class AdminService implements ExchangeHandler {
         static final JsonMapper MAPPER = JsonMapper.shared();
     }
 
-    /** @param authenticator accepts the {@link #SIGNING_SERVICES} */
+    /**
+     * @param authenticator accepts the {@link #SIGNING_SERVICES}
+     * @param outage names the metaservers that do not answer, if any
+     */
     public record Parts(
             RequestIds ids,
             Authenticator authenticator,
@@ -91,6 +95,7 @@ public final class AdminService implements ExchangeHandler {
             Metering metering,
             HealthService health,
             ScrapeService scrapes,
+            Supplier<Optional<String>> outage,
             InstantSource clock) {}
 
     public AdminService(Parts parts, List<Route> routes) {
@@ -141,7 +146,7 @@ public final class AdminService implements ExchangeHandler {
             answer = answer(exchange, requestId, audit, ticket);
             ticket.answerWith(answer.body(), exchange.peer().address().getAddress());
         } catch (AdminException | RequestException | RefusedException | IOException | RuntimeException e) {
-            AdminException refusal = refusal(e);
+            AdminException refusal = outage(e, exchange).orElseGet(() -> refusal(e));
             audit.refused(refusal, e);
             answer = Answer.json(refusal.status(), Failure.of(refusal, requestId));
         }
@@ -151,6 +156,19 @@ public final class AdminService implements ExchangeHandler {
         } catch (IOException e) {
             LOG.debug("an admin request: the answer broke off", e);
         }
+    }
+
+    /** Without the metadata no sender can be authenticated, so the silent metaservers are named to those who may read the metrics. */
+    private Optional<AdminException> outage(Exception failure, Exchange exchange) {
+        return failure instanceof RequestException e
+                        && e.error() == RequestError.SERVICE_UNAVAILABLE
+                        && parts.browsers()
+                                .settings()
+                                .showsMetricsTo(exchange.peer().address().getAddress())
+                ? parts.outage()
+                        .get()
+                        .map(text -> new AdminException(503, e.error().code(), text))
+                : Optional.empty();
     }
 
     private static AdminException refusal(Exception failure) {

@@ -143,7 +143,7 @@ final class Channel {
     private Message changes(AlarmTimes times, long now) {
         undelivered.keySet().removeAll(known.announced().keySet());
         Map<String, Notice> due = new LinkedHashMap<>();
-        times.due().forEach(notice -> due.put(notice.id(), notice));
+        times.due().stream().filter(this::isWanted).forEach(notice -> due.put(notice.id(), notice));
         undelivered.forEach(due::putIfAbsent);
         due.keySet().removeAll(known.announced().keySet());
         Map<String, Integer> counts = new HashMap<>();
@@ -159,6 +159,14 @@ final class Channel {
         List<Notice> ended =
                 known.announced().values().stream().filter(times::hasEnded).toList();
         return new Message(store, self.name(), now, began, ended, due.size() - began.size());
+    }
+
+    /** People are told of a consequence only if it makes an announced warning critical. */
+    private boolean isWanted(Notice notice) {
+        Notice cause = known.announced().get(notice.cause());
+        return notice.cause().isEmpty()
+                || destination.takesConsequences()
+                || (notice.isCritical() && cause != null && !cause.isCritical());
     }
 
     void send(Message message) throws IOException {

@@ -22,5 +22,10 @@ public abstract class Destination {
     /** The recipients or the host, without secrets. */
     abstract String address();
 
+    /** Whether a program reads the messages, which expects the beginning and the end of every single alarm. */
+    boolean takesConsequences() {
+        return false;
+    }
+
     abstract void send(Message message) throws IOException;
 }

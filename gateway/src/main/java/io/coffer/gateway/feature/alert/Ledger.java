@@ -28,11 +28,8 @@ record Ledger(String sender, long untilMillis, Map<String, Notice> announced) {
     /** @param changes by the ids of alarms: the notice of a beginning, or empty for an end */
     Ledger with(Map<String, Optional<Notice>> changes) {
         Map<String, Notice> next = new TreeMap<>(announced);
-        changes.forEach((id, change) -> change.ifPresentOrElse(
-                began -> next.put(
-                        id,
-                        new Notice(id, began.kind(), began.severity(), began.subject(), "", "", began.sinceMillis())),
-                () -> next.remove(id)));
+        changes.forEach((id, change) ->
+                change.ifPresentOrElse(began -> next.put(id, began.withoutSentences()), () -> next.remove(id)));
         return new Ledger(sender, untilMillis, next);
     }
 
@@ -46,6 +43,7 @@ record Ledger(String sender, long untilMillis, Map<String, Notice> announced) {
                             one.severity(),
                             one.subject(),
                             Long.toString(one.sinceMillis())))
+                    .append(one.cause().isEmpty() ? "" : '\t' + one.cause())
                     .append('\n');
         }
         return StandardCharsets.UTF_8.encode(text.toString());
@@ -58,7 +56,15 @@ record Ledger(String sender, long untilMillis, Map<String, Notice> announced) {
             String[] fields = lines[i].split("\t", -1);
             announced.put(
                     fields[0],
-                    new Notice(fields[0], fields[1], fields[2], fields[3], "", "", Long.parseLong(fields[4])));
+                    new Notice(
+                            fields[0],
+                            fields[1],
+                            fields[2],
+                            fields[3],
+                            "",
+                            "",
+                            Long.parseLong(fields[4]),
+                            fields.length > 5 ? fields[5] : ""));
         }
         String[] lease = lines[0].split("\t", -1);
         return new Ledger(lease[0], Long.parseLong(lease[1]), announced);

@@ -3,6 +3,8 @@ package io.coffer.gateway.feature.alert;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * One message to a destination. A message without alarms is a test.
@@ -21,8 +23,8 @@ record Message(String store, String node, long millis, List<Notice> began, List<
         if (isEmpty()) {
             return "[" + store + "] Test message";
         }
-        Notice first = began.isEmpty() ? ended.getFirst() : began.getFirst();
-        int others = began.size() + ended.size() - 1;
+        Notice first = shown(began.isEmpty() ? ended : began).getFirst();
+        int others = shown(began).size() + shown(ended).size() - 1;
         return "[%s] %s %s: %s%s"
                 .formatted(
                         store,
@@ -35,17 +37,18 @@ record Message(String store, String node, long millis, List<Notice> began, List<
     String text() {
         StringBuilder text =
                 new StringBuilder(isEmpty() ? "This is a test. Alarms will arrive in the same way.\n\n" : "");
-        for (Notice one : began) {
-            text.append("%s %s: %s\nSince %s. %s\n%s\n\n"
+        for (Notice one : shown(began)) {
+            text.append("%s %s: %s\nSince %s. %s\n%s\n%s\n"
                     .formatted(
                             one.severity(),
                             one.kind(),
                             one.subject(),
                             time(one.sinceMillis()),
                             one.problem(),
-                            one.remedy()));
+                            one.remedy(),
+                            relatives(one)));
         }
-        for (Notice one : ended) {
+        for (Notice one : shown(ended)) {
             text.append(
                     "ENDED %s: %s\nIt began at %s.\n\n".formatted(one.kind(), one.subject(), time(one.sinceMillis())));
         }
@@ -55,6 +58,24 @@ record Message(String store, String node, long millis, List<Notice> began, List<
         return text.append("Sent by %s of %s at %s. 'coffer admin health' shows all alarms.\n"
                         .formatted(node, store, time(millis)))
                 .toString();
+    }
+
+    /** Leaves out the consequences whose cause is in the same list. */
+    private static List<Notice> shown(List<Notice> notices) {
+        Set<String> ids = notices.stream().map(Notice::id).collect(Collectors.toSet());
+        return notices.stream().filter(one -> !ids.contains(one.cause())).toList();
+    }
+
+    private String relatives(Notice notice) {
+        if (!notice.cause().isEmpty()) {
+            return "It follows from " + notice.cause() + ".\n";
+        }
+        String kinds = began.stream()
+                .filter(one -> one.cause().equals(notice.id()))
+                .map(Notice::kind)
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return kinds.isEmpty() ? "" : "Consequences: " + kinds + "\n";
     }
 
     static String time(long millis) {

@@ -30,7 +30,14 @@ public final class WebhookDestination extends Destination {
             int omitted) {}
 
     private record Item(
-            String id, String kind, String severity, String subject, String problem, String remedy, String since) {}
+            String id,
+            String kind,
+            String severity,
+            String subject,
+            String problem,
+            String remedy,
+            String since,
+            String cause) {}
 
     public WebhookDestination(URI url, Credential token, OutboundGuard guard, Trust trust) {
         this.client = new WebClient(guard, trust, TIMEOUT, MAX_ANSWER_BYTES);
@@ -46,6 +53,11 @@ public final class WebhookDestination extends Destination {
     @Override
     String address() {
         return url.getHost();
+    }
+
+    @Override
+    boolean takesConsequences() {
+        return true;
     }
 
     @Override
@@ -84,7 +96,8 @@ public final class WebhookDestination extends Destination {
                         one.subject(),
                         one.problem(),
                         one.remedy(),
-                        Message.time(one.sinceMillis())))
+                        Message.time(one.sinceMillis()),
+                        one.cause()))
                 .toList();
     }
 }

@@ -4,7 +4,10 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
+import io.coffer.gateway.core.audit.Redaction;
 import java.util.Comparator;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,26 @@ public record Alarm(
     static final Comparator<Alarm> MOST_URGENT_FIRST = Comparator.comparing((Alarm alarm) -> alarm.kind.severity())
             .thenComparing(Alarm::kind)
             .thenComparing(Alarm::subject);
+
+    private static final int MAX_SUBJECT = 200;
+
+    /** A subject such as "3 of 40 volumes" changes while its alarm lasts. */
+    private static final Pattern COUNT = Pattern.compile("\\d+ .*");
+
+    /** So do the subjects of these kinds, which name the fullest disk or a set of groups. */
+    private static final Set<AlarmKind> ONE_AT_A_TIME =
+            Set.of(AlarmKind.METADATA_UNREACHABLE, AlarmKind.METADATA_DEGRADED, AlarmKind.DISK_NEARLY_FULL);
+
+    /** One line that stays the same while the alarm lasts, even if its subject changes. */
+    public String id() {
+        boolean single = ONE_AT_A_TIME.contains(kind)
+                || (node == null && COUNT.matcher(subject).matches());
+        return single ? kind.name() : id(kind, subject);
+    }
+
+    static String id(AlarmKind kind, String subject) {
+        return kind + " " + Redaction.forLog(subject, MAX_SUBJECT);
+    }
 
     Alarm at(Node affected) {
         return new Alarm(kind, subject, problem, remedy, affected.id(), null);

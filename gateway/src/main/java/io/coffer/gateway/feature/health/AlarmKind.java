@@ -13,7 +13,11 @@ public enum AlarmKind {
     DISK_FULL(Severity.CRITICAL),
     ROOT_KEY_UNUSABLE(Severity.CRITICAL),
     CERTIFICATE_EXPIRED(Severity.CRITICAL),
+    SITE_DOWN(Severity.WARNING),
+    RACK_DOWN(Severity.WARNING),
+    HOST_DOWN(Severity.WARNING),
     NODE_DOWN(Severity.WARNING),
+    HOST_IN_MAINTENANCE(Severity.WARNING),
     NODE_IN_MAINTENANCE(Severity.WARNING),
     DISK_FAILED(Severity.WARNING),
     DISK_MISSING(Severity.WARNING),
@@ -44,14 +48,19 @@ public enum AlarmKind {
     WORK_STOPPED(Severity.WARNING),
     JOB_FAILING(Severity.WARNING),
     JOB_LATE(Severity.WARNING),
-    UPGRADE_UNFINISHED(Severity.WARNING);
+    UPGRADE_UNFINISHED(Severity.WARNING),
+    REBUILDING(Severity.NOTICE),
+    NO_REDUNDANCY(Severity.NOTICE),
+    NO_BACKUP(Severity.NOTICE);
 
     /** How urgent an alarm is. */
     public enum Severity {
         /** Requests fail now, or the next failure may lose data. */
         CRITICAL,
         /** The store works, but needs attention. */
-        WARNING
+        WARNING,
+        /** Worth knowing, but nobody is called. Only a {@link Cause} has it. */
+        NOTICE
     }
 
     private final Severity severity;
@@ -62,6 +71,22 @@ public enum AlarmKind {
 
     public Severity severity() {
         return severity;
+    }
+
+    /** Whether only a {@link Cause} has this kind, and no single alarm. */
+    public boolean isOnlyCause() {
+        return switch (this) {
+            case SITE_DOWN, RACK_DOWN, HOST_DOWN, HOST_IN_MAINTENANCE -> true;
+            default -> severity == Severity.NOTICE;
+        };
+    }
+
+    boolean lowersRedundancy() {
+        return switch (this) {
+            case METADATA_UNREACHABLE, METADATA_DEGRADED, NO_OPEN_VOLUME, CHUNKS_AWAIT_REPAIR -> true;
+            case VOLUMES_UNAVAILABLE, VOLUMES_AT_RISK, VOLUMES_DEGRADED, VOLUMES_CROWDED -> true;
+            default -> false;
+        };
     }
 
     Alarm of(String subject, String problem, String remedy) {

@@ -8,6 +8,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Node;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
@@ -36,7 +37,7 @@ import io.coffer.gateway.store.tier.WaitingLock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -47,18 +48,21 @@ import org.jspecify.annotations.Nullable;
 /** The only source of alarms. Requests survey the cluster themselves; metrics show the last survey, so a scrape never waits. Thread-safe. */
 public final class ClusterHealth implements Measured {
     private static final Duration INTERVAL = Duration.ofSeconds(20);
-    private static final List<Alarm> UNREACHABLE = List.of(RedundancyAlarms.unreachable("the system group"));
 
     private final MetricSet metrics = new MetricSet();
     private final Parts parts;
     private final MetadataService metadata;
     private final JobStore<RequestException> jobs;
     private final NamedValue<HeldOrphans, RequestException> orphans;
+    private final Onsets onsets;
 
     /** Null before the first survey, and after one that has failed. */
-    private volatile @Nullable List<Alarm> latest;
+    private volatile @Nullable Surveyed latest;
 
     private volatile @Nullable GroupAnswers groupAnswers;
+
+    /** @param capacity null while the system group does not answer */
+    private record Surveyed(Verdict verdict, @Nullable Capacity capacity) {}
 
     private record GroupAnswers(
             Set<GroupId> silent,
@@ -89,10 +93,17 @@ public final class ClusterHealth implements Measured {
             InstantSource clock) {}
 
     /** @param findings empty if the metadata cannot be reached */
-    public record Checked(List<Alarm> alarms, Optional<Findings> findings) {}
+    public record Checked(Verdict verdict, Optional<Findings> findings) {
+        public List<Alarm> alarms() {
+            return verdict.alarms();
+        }
+    }
 
-    /** @param complete false while the system group does not answer, when all other alarms are unknown */
-    public record Latest(List<Alarm> alarms, boolean complete) {}
+    /**
+     * @param causes including the notices
+     * @param complete false while the system group does not answer, when all other alarms are unknown
+     */
+    public record Latest(List<Cause> causes, boolean complete) {}
 
     public ClusterHealth(Parts parts) {
         this.parts = parts;
@@ -100,35 +111,29 @@ public final class ClusterHealth implements Measured {
         this.jobs = new JobStore<>(metadata);
         this.orphans = new NamedValue<>(
                 metadata, ValueNames.HELD_ORPHANS, HeldOrphans.NONE, HeldOrphans::decode, HeldOrphans::encode);
-        for (AlarmKind kind : AlarmKind.values()) {
-            metrics.labelled(
-                            "kind",
-                            kind.name().toLowerCase(Locale.ROOT),
-                            "severity",
-                            kind.severity().name().toLowerCase(Locale.ROOT))
-                    .gauge(
-                            "coffer.alarms",
-                            "Active alarms of the whole cluster; NaN until a check succeeds",
-                            () -> count(kind));
-        }
-    }
-
-    private double count(AlarmKind kind) {
-        List<Alarm> alarms = latest;
-        return alarms == null
-                ? Double.NaN
-                : (double) alarms.stream().filter(alarm -> alarm.kind() == kind).count();
+        this.onsets = new Onsets(metadata, parts.clock().millis());
+        metrics.onScrape(now -> {
+            Surveyed last = latest;
+            HealthMetrics.fill(now, last == null ? null : last.verdict(), last == null ? null : last.capacity());
+        });
     }
 
     /** The alarms of the last survey; empty before the first, and after one that has failed. */
     public Optional<Latest> latest() {
-        return Optional.ofNullable(latest).map(alarms -> new Latest(alarms, !alarms.equals(UNREACHABLE)));
+        return Optional.ofNullable(latest).map(last -> new Latest(last.verdict().all(), last.capacity() != null));
     }
 
     public Job job() {
-        return Job.every(JobKind.ALARMS, INTERVAL, () -> check(true))
+        return Job.every(JobKind.ALARMS, INTERVAL, this::step)
                 .firstAfter(Duration.ofSeconds(2))
                 .abandonedAfter(Duration.ZERO);
+    }
+
+    /** One step of the job. */
+    public void step() throws RefusedException {
+        if (check(true).findings().isPresent()) {
+            onsets.store(parts.clock().millis());
+        }
     }
 
     /** Surveys the cluster. Unreachable metadata are an alarm, not a failure. */
@@ -147,8 +152,25 @@ public final class ClusterHealth implements Measured {
             latest = null;
             throw e;
         }
-        latest = UNREACHABLE;
-        return new Checked(UNREACHABLE, Optional.empty());
+        Surveyed before = latest;
+        long since = before != null && before.capacity() == null
+                ? before.verdict().all().getFirst().sinceMillis()
+                : parts.clock().millis();
+        Verdict verdict =
+                Verdict.of(RedundancyAlarms.unreachable("the system group", metadata.silentMetaservers()), since);
+        latest = new Surveyed(verdict, null);
+        return new Checked(verdict, Optional.empty());
+    }
+
+    /** Explains a request that has got no answer from the metadata; empty unless silent metaservers can be the reason. It asks nobody. */
+    public Optional<String> outage() {
+        List<Node> silent = metadata.silentMetaservers();
+        Surveyed last = latest;
+        if (silent.isEmpty() || (last != null && last.capacity() != null && silent.size() == 1)) {
+            return Optional.empty();
+        }
+        Alarm alarm = RedundancyAlarms.unreachable("", silent);
+        return Optional.of(alarm.problem() + " " + alarm.remedy());
     }
 
     /** Surveys the cluster, and fails if the system group does not answer within the deadline. */
@@ -199,6 +221,8 @@ public final class ClusterHealth implements Measured {
                 now,
                 map,
                 metadata.query(new ClusterQuery.GetClusterId()),
+                parts.policy(),
+                lostAfter(map),
                 disks,
                 dataservers,
                 parts.hardware().survey(map, dataservers.answers()::containsKey),
@@ -215,6 +239,7 @@ public final class ClusterHealth implements Measured {
                 parts.certificates().all(map),
                 Capacity.of(
                         disks,
+                        dataservers.disks(),
                         UsableSpace.of(map, parts.policy()).free(),
                         parts.history().growthPerDay(),
                         now),
@@ -223,8 +248,18 @@ public final class ClusterHealth implements Measured {
                 parts.publicMetrics().survey(),
                 OutgrownBucket.find(metadata));
         List<Alarm> alarms = findings.alarms();
-        latest = alarms;
-        return new Checked(alarms, Optional.of(findings));
+        Map<String, Long> known = alarms.isEmpty() ? Map.of() : onsets.read();
+        Verdict verdict = Verdict.of(findings, alarms, id -> known.getOrDefault(id, now));
+        onsets.note(verdict.all());
+        latest = new Surveyed(verdict, findings.capacity());
+        return new Checked(verdict, Optional.of(findings));
+    }
+
+    private Duration lostAfter(ClusterMap map) throws RequestException {
+        String seconds = map.nodes().values().stream().anyMatch(node -> node.state() == Node.State.DOWN)
+                ? NamedValue.ofText(metadata, ValueNames.LOST_AFTER).read().value()
+                : "";
+        return Duration.ofSeconds(seconds.isEmpty() ? 0 : Long.parseLong(seconds));
     }
 
     /** Unreadable notes are a problem of the backups, and must not hide the rest of the survey. */

@@ -17,6 +17,7 @@ import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.tier.TierLocks;
 import io.coffer.gateway.store.tier.TierState;
 import io.coffer.gateway.store.tier.WaitingLock;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of the cluster at one time. Alarms are a function of it alone.
  *
+ * @param policy the configured protection scheme
+ * @param lostAfter how long a node may be down before its data are rebuilt; zero if that is unknown
  * @param silentGroups the metadata groups that do not answer
  * @param groupSize the members that a metadata group should have if there are enough metaservers
  * @param copied whether every directory of a single-node deployment has a copy of the metadata; true in a cluster
@@ -38,6 +41,8 @@ public record Findings(
         long millis,
         ClusterMap map,
         ClusterIdReply identity,
+        String policy,
+        Duration lostAfter,
         List<Disk> disks,
         RepairSurvey dataservers,
         Map<NodeId, HardwareReport> hardware,
@@ -70,7 +75,12 @@ public record Findings(
                 .toList();
     }
 
-    public List<Tolerance> tolerance() {
-        return Tolerance.of(map, silentGroups, copied, repair.waitingChunks() > 0);
+    /** A dataserver that does not answer counts as down, although its heartbeats may still arrive. */
+    List<Tolerance> tolerance() {
+        ClusterMap answering = map;
+        for (Node node : dataservers.silent()) {
+            answering = answering.with(node.withState(Node.State.DOWN));
+        }
+        return Tolerance.of(answering, silentGroups, copied, repair.waitingChunks() > 0);
     }
 }

@@ -33,11 +33,21 @@ final class RedundancyAlarms {
         return rules.alarms;
     }
 
-    static Alarm unreachable(String subject) {
+    /** @param silent the metaservers that are known not to answer */
+    static Alarm unreachable(String subject, List<Node> silent) {
+        String names = Wording.list(silent.stream().map(Node::label).sorted());
         return AlarmKind.METADATA_UNREACHABLE.of(
                 subject,
-                "The metadata cannot be reached, so requests fail.",
+                "The metadata cannot be reached, so requests fail."
+                        + (silent.isEmpty() ? "" : " There is no answer from " + names + "."),
                 "Start the metaservers that are down, and check their logs and the network.");
+    }
+
+    /** An obstacle has the form "cause: remedy", unless it concerns a server that does not answer. */
+    static Alarm blocked(String obstacle) {
+        String[] parts = obstacle.split(": (?=\\p{Alpha})", 2);
+        String remedy = parts.length == 2 ? Wording.sentence(parts[1]) : "Check the servers that do not answer.";
+        return AlarmKind.REPAIR_BLOCKED.of("repair", Wording.sentence(parts[0]), remedy);
     }
 
     private void volumes() {
@@ -58,7 +68,7 @@ final class RedundancyAlarms {
                 "Copies are missing, but reads and writes continue.",
                 found.repair().obstacles().isEmpty()
                         ? "Wait for the repair, and stop no other node until it ends."
-                        : "Remove the obstacles to repair.");
+                        : "Run 'coffer admin repair status', which says why repair is blocked.");
         volumes(
                 AlarmKind.VOLUMES_CROWDED,
                 Spread.crowdedVolumes(found.map()),
@@ -75,12 +85,7 @@ final class RedundancyAlarms {
 
     private void repair() {
         RepairOutlook repair = found.repair();
-        for (String obstacle : repair.obstacles()) {
-            // An obstacle has the form "cause: remedy", unless it concerns a server that does not answer.
-            String[] parts = obstacle.split(": (?=\\p{Alpha})", 2);
-            String remedy = parts.length == 2 ? Wording.sentence(parts[1]) : "Check the servers that do not answer.";
-            alarms.add(AlarmKind.REPAIR_BLOCKED.of("repair", Wording.sentence(parts[0]), remedy));
-        }
+        repair.obstacles().forEach(obstacle -> alarms.add(blocked(obstacle)));
         if (repair.waitingChunks() > 0) {
             alarms.add(AlarmKind.CHUNKS_AWAIT_REPAIR.of(
                     Wording.count(repair.waitingChunks(), "chunk"),
@@ -109,7 +114,10 @@ final class RedundancyAlarms {
 
     private void metadata() {
         if (!found.silentGroups().isEmpty()) {
-            alarms.add(unreachable(groups(found.silentGroups().stream())));
+            List<Node> down = found.map().nodes().values().stream()
+                    .filter(node -> node.role() == Node.Role.METASERVER && node.state() != Node.State.UP)
+                    .toList();
+            alarms.add(unreachable(groups(found.silentGroups().stream()), down));
         }
         if (!found.copied()) {
             alarms.add(

@@ -235,7 +235,7 @@ final class UpkeepAlarms {
             alarms.add(AlarmKind.UPGRADE_UNFINISHED.of(
                     "cluster version " + found.identity().version(),
                     "The upgrade is unfinished, and new features wait for it.",
-                    "Finish the upgrade once all nodes run the new release."));
+                    "Run 'coffer admin upgrade finish' once all nodes run the new release."));
         }
     }
 }

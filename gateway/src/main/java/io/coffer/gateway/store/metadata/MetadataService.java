@@ -1,6 +1,7 @@
 package io.coffer.gateway.store.metadata;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Node;
 import io.coffer.common.concurrent.CoarseWait;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.RequestId;
@@ -251,6 +252,11 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
     /** Returns the groups that do not answer a read within a short time. */
     public Set<GroupId> silent(Collection<GroupId> groups) throws RequestException {
         return survey().silent(groups);
+    }
+
+    /** See {@link MetadataClient#silentMetaservers}. */
+    public List<Node> silentMetaservers() {
+        return client.silentMetaservers();
     }
 
     /** Begins a survey of many groups, whose deadline runs from now. */

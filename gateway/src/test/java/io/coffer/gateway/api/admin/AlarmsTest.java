@@ -106,7 +106,9 @@ final class AlarmsTest extends AdminFixture {
                 .containsExactly(kinds);
         assertThat(ok("GET", "/v1/status", "").get("alarms")).isEqualTo(alarms);
         for (AlarmKind kind : AlarmKind.values()) {
-            assertThat(metric(kind)).isEqualTo(Collections.frequency(List.of(kinds), kind));
+            if (!kind.isOnlyCause()) {
+                assertThat(metric(kind)).isEqualTo(Collections.frequency(List.of(kinds), kind));
+            }
         }
         alarms.forEach(alarm -> assertThat(List.of(
                         alarm.get("problem").asString(), alarm.get("remedy").asString()))

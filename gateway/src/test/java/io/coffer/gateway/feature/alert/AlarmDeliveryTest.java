@@ -9,6 +9,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.gateway.feature.health.Alarm;
 import io.coffer.gateway.feature.health.AlarmKind;
+import io.coffer.gateway.feature.health.Cause;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.inspect.Nodes;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,8 +38,8 @@ import org.junit.jupiter.api.TestInfo;
 /** Two gateways with the same destination, in simulated time. */
 class AlarmDeliveryTest {
     private static final Alarm DOWN = down("data-1");
-    private static final ClusterHealth.Latest UNREACHABLE =
-            new ClusterHealth.Latest(List.of(alarm(AlarmKind.METADATA_UNREACHABLE, "the system group")), false);
+    private static final ClusterHealth.Latest UNREACHABLE = new ClusterHealth.Latest(
+            List.of(Cause.of(alarm(AlarmKind.METADATA_UNREACHABLE, "the system group"), 1)), false);
 
     private long now = 1_700_000_000_000L;
     private final InstantSource clock = () -> Instant.ofEpochMilli(now);
@@ -45,6 +47,7 @@ class AlarmDeliveryTest {
     @AutoClose
     private final MemoryMetadata group = new MemoryMetadata(() -> now);
 
+    private boolean isWebhook;
     private final Nodes nodes = new Nodes();
     private final List<Message> received = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
@@ -84,6 +87,11 @@ class AlarmDeliveryTest {
         }
 
         @Override
+        boolean takesConsequences() {
+            return isWebhook;
+        }
+
+        @Override
         void send(Message message) throws IOException {
             if (!reachesDestination) {
                 throw new IOException("Connection refused");
@@ -108,8 +116,31 @@ class AlarmDeliveryTest {
         return new Alarm(AlarmKind.NODE_DOWN, node, "It is down.", "Start it.", new NodeId(new UUID(0, 1)), null);
     }
 
+    private ClusterHealth.Latest seeing(Alarm... alarms) {
+        return new ClusterHealth.Latest(
+                Stream.of(alarms).map(alarm -> Cause.of(alarm, now)).toList(), true);
+    }
+
+    private void raiseHostDown(AlarmKind.Severity severity, Alarm... alarms) {
+        Cause host = new Cause(
+                "HOST_DOWN h",
+                AlarmKind.HOST_DOWN,
+                severity,
+                "h",
+                "It is down.",
+                "Reads work.",
+                "Start it.",
+                1,
+                true,
+                null,
+                null,
+                List.of(alarms));
+        first.sees = new ClusterHealth.Latest(List.of(host), true);
+        second.sees = first.sees;
+    }
+
     private void raise(Alarm... alarms) {
-        first.sees = new ClusterHealth.Latest(List.of(alarms), true);
+        first.sees = seeing(alarms);
         second.sees = first.sees;
     }
 
@@ -152,6 +183,40 @@ class AlarmDeliveryTest {
     }
 
     @Test
+    void peopleGetOneMessageForACauseAndAnotherIfItTurnsCritical() {
+        raiseHostDown(AlarmKind.Severity.WARNING, DOWN, down("meta-1"));
+        pass(16);
+        raiseHostDown(AlarmKind.Severity.WARNING, DOWN, alarm(AlarmKind.JOB_LATE, "reclaim"));
+        pass(16);
+        assertThat(titles()).containsExactly("[Lab] WARNING HOST_DOWN: h");
+        assertThat(received.getFirst().text()).contains("It is down. Reads work.");
+
+        raiseHostDown(AlarmKind.Severity.CRITICAL, DOWN, alarm(AlarmKind.VOLUMES_AT_RISK, "2 volumes"));
+        pass(2);
+        assertThat(received.getLast().text()).contains("CRITICAL VOLUMES_AT_RISK", "It follows from HOST_DOWN h.");
+        raise();
+        pass(2);
+        assertThat(titles()).hasSize(3).last().isEqualTo("[Lab] ENDED HOST_DOWN: h");
+    }
+
+    @Test
+    void aWebhookGetsEveryAlarmInTheMessageOfItsCause() {
+        isWebhook = true;
+        raise(DOWN);
+        pass(1);
+        raiseHostDown(AlarmKind.Severity.WARNING, DOWN, down("meta-1"));
+        pass(20);
+        first.delivery = first.start();
+        raise();
+        pass(5);
+
+        assertThat(titles()).containsExactly("[Lab] WARNING HOST_DOWN: h", "[Lab] ENDED HOST_DOWN: h");
+        List<String> ids = List.of("HOST_DOWN h", "NODE_DOWN data-1", "NODE_DOWN meta-1");
+        assertThat(received.getFirst().began()).extracting(Notice::id).isEqualTo(ids);
+        assertThat(received.getLast().ended()).extracting(Notice::id).isEqualTo(ids);
+    }
+
+    @Test
     void shortAlarmsSendAndStoreNothing() {
         for (int i = 0; i < 4; i++) {
             raise(DOWN);
@@ -167,7 +232,7 @@ class AlarmDeliveryTest {
     @Test
     void aChangingCountAndGatewaysThatDisagreeCauseNoFurtherMessages() {
         for (int i = 1; i < 10; i++) {
-            first.sees = new ClusterHealth.Latest(List.of(alarm(AlarmKind.VOLUMES_AT_RISK, i + " of 9 volumes")), true);
+            first.sees = seeing(alarm(AlarmKind.VOLUMES_AT_RISK, i + " of 9 volumes"));
             pass(1);
         }
 
@@ -203,7 +268,7 @@ class AlarmDeliveryTest {
         group.forgetCalls();
         pass(10);
         assertThat(group.calls()).isEmpty();
-        first.sees = new ClusterHealth.Latest(List.of(DOWN), true);
+        first.sees = seeing(DOWN);
         // The second gateway notices the recovery later than the first.
         pass(1);
         raise(DOWN);
@@ -266,7 +331,7 @@ class AlarmDeliveryTest {
     @Test
     void theLedgerKeepsItsFormat() {
         String stored = "gateway\t1700000180000\nNODE_DOWN a\\u{9}b\tNODE_DOWN\tWARNING\ta\\u{9}b\t1700000000000\n";
-        Notice notice = Notice.of(down("a\tb"), now);
+        Notice notice = Notice.of(down("a\tb"), now, "");
         Ledger ledger = Ledger.EMPTY.leasedTo("gateway", now + 180_000).with(Map.of(notice.id(), Optional.of(notice)));
 
         assertThat(StandardCharsets.UTF_8.decode(ledger.encode()).toString()).isEqualTo(stored);

@@ -76,7 +76,8 @@ class MailDestinationTest {
             List.of(Notice.of(
                     new Alarm(
                             AlarmKind.DISK_FULL, "/ü\r\nBcc: other@example.org", "It is full.", "Add one.", null, null),
-                    0)),
+                    0,
+                    "")),
             List.of(),
             0);
 

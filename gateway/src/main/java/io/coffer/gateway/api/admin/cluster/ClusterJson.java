@@ -7,7 +7,10 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.cluster.JoinToken;
+import io.coffer.gateway.api.admin.monitoring.CapacityReport;
 import io.coffer.gateway.api.admin.monitoring.ListedAlarm;
+import io.coffer.gateway.api.admin.monitoring.ListedCause;
+import io.coffer.gateway.api.admin.monitoring.ToleratedFailures;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Times;
 import java.time.Instant;
@@ -251,7 +254,21 @@ final class ClusterJson {
             String unfinishedUpgrade,
 
             @Meaning("Those that aren't healthy, and why.") List<DiskOperations.ListedDisk> troubledDisks,
-            @Meaning("The most urgent come first.") List<ListedAlarm> alarms) {}
+            @Meaning("The most urgent come first.") List<ListedAlarm> alarms,
+
+            @Meaning("The state of the store in a few sentences.")
+            String summary,
+
+            @Meaning("One entry for each fault, with its consequences. The most urgent come first.")
+            List<ListedCause> causes,
+
+            @Meaning("Conditions that are worth knowing but raise no alarm.")
+            List<ListedCause> notices,
+
+            List<ToleratedFailures> tolerance,
+            CapacityReport capacity,
+            int hosts,
+            @Meaning("The hosts on which no node is up.") int hostsDown) {}
 
     static String roleName(Node.Role role) {
         return role.name().toLowerCase(Locale.ROOT);

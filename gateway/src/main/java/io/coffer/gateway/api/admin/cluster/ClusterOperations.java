@@ -3,6 +3,7 @@ package io.coffer.gateway.api.admin.cluster;
 import io.coffer.common.backup.job.BackupHealth;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Host;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairStatus;
 import io.coffer.common.cluster.Spread;
@@ -11,7 +12,10 @@ import io.coffer.common.id.ClusterId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.gateway.api.admin.monitoring.CapacityReport;
 import io.coffer.gateway.api.admin.monitoring.ListedAlarm;
+import io.coffer.gateway.api.admin.monitoring.ListedCause;
+import io.coffer.gateway.api.admin.monitoring.ToleratedFailures;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -20,6 +24,7 @@ import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.health.Findings;
+import io.coffer.gateway.feature.health.Verdict;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -119,6 +124,8 @@ final class ClusterOperations {
         ClusterMap map = found.map();
         ClusterId cluster = found.identity().cluster();
         List<Disk> now = found.disks();
+        List<Host> hosts = Host.allOf(map);
+        Verdict verdict = checked.verdict();
         String notReady = readiness.get().orElse("");
         BackupHealth backup = found.backups();
         Redundancy redundancy =
@@ -151,7 +158,14 @@ final class ClusterOperations {
                 backup.problem(),
                 found.identity().unfinishedUpgrade().orElse(""),
                 disks.troubled(map),
-                ListedAlarm.of(checked.alarms()));
+                ListedAlarm.of(verdict),
+                verdict.summary(),
+                ListedCause.of(verdict.causes()),
+                ListedCause.of(verdict.notices()),
+                ToleratedFailures.of(verdict),
+                CapacityReport.of(found),
+                hosts.size(),
+                count(hosts, host -> host.nodes().stream().noneMatch(node -> node.state() == Node.State.UP)));
     }
 
     private static <T> int count(Collection<T> values, java.util.function.Predicate<T> which) {

@@ -1,7 +1,6 @@
 package io.coffer.gateway.api.admin.monitoring;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.Disk;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -13,13 +12,10 @@ import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.acme.AcmeLedger;
 import io.coffer.gateway.feature.acme.AcmeSettings;
-import io.coffer.gateway.feature.health.Capacity;
 import io.coffer.gateway.feature.health.ClusterHealth;
-import io.coffer.gateway.feature.health.Findings;
 import io.coffer.gateway.feature.health.KnownCertificate;
-import io.coffer.gateway.feature.health.Wording;
+import io.coffer.gateway.feature.health.Verdict;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Alarms, fault tolerance, capacity and certificates in the admin API. Thread-safe. */
@@ -39,54 +35,16 @@ final class HealthOperations {
             List<ToleratedFailures> tolerance,
 
             @Meaning("Null while the metadata cannot be reached.") @Nullable
-            CapacityReport capacity) {}
+            CapacityReport capacity,
 
-    record ToleratedFailures(
-            @Meaning("disk, host, rack or site.") String domain,
-            @Meaning("The domains that have working disks.") int present,
+            @Meaning("The state of the store in a few sentences.")
+            String summary,
 
-            @Meaning("How many more of them may fail now while everything stays readable.")
-            int failures,
+            @Meaning("One entry for each fault, with its consequences. The most urgent come first.")
+            List<ListedCause> causes,
 
-            @Meaning("Whether the volumes would tolerate more failures than the metadata do.")
-            boolean limitedByMetadata) {}
-
-    record CapacityReport(
-            @Meaning("The size of the disks that have not failed.")
-            long totalBytes,
-
-            long freeBytes,
-
-            @Meaning("The size of the large objects that still fit under the configured protection.")
-            long usableBytes,
-
-            @Meaning("Its path and host; empty without disks.")
-            String fullestDisk,
-
-            String fullestDiskId,
-            long fullestDiskPercent,
-
-            @Meaning("The growth of the used space; null during the first day.") @Nullable
-            Long dailyGrowthBytes,
-
-            @Meaning("When the disks will be full at that rate; empty if not within ten years.")
-            String expectedFull) {
-        static CapacityReport of(Findings found) {
-            Capacity capacity = found.capacity();
-            Optional<Disk> fullest = capacity.fullest();
-            return new CapacityReport(
-                    capacity.totalBytes(),
-                    capacity.freeBytes(),
-                    capacity.usableBytes(),
-                    fullest.map(disk -> Wording.of(found.map(), disk)).orElse(""),
-                    fullest.map(disk -> disk.id().toString()).orElse(""),
-                    Math.round(100 * fullest.map(Capacity::fill).orElse(0.0)),
-                    capacity.growthPerDay().isPresent()
-                            ? capacity.growthPerDay().getAsLong()
-                            : null,
-                    Times.textOrNever(capacity.fullMillis()));
-        }
-    }
+            @Meaning("Conditions that are worth knowing but raise no alarm.")
+            List<ListedCause> notices) {}
 
     record ListedCertificate(
             KnownCertificate.Kind kind,
@@ -108,13 +66,14 @@ final class HealthOperations {
 
     HealthReport show(AdminRequest request) throws RefusedException {
         ClusterHealth.Checked checked = health.check();
+        Verdict verdict = checked.verdict();
         return new HealthReport(
-                ListedAlarm.of(checked.alarms()),
-                checked.findings().map(Findings::tolerance).orElse(List.of()).stream()
-                        .map(one -> new ToleratedFailures(
-                                one.level().toString(), one.present(), one.failures(), one.limitedByMetadata()))
-                        .toList(),
-                checked.findings().map(CapacityReport::of).orElse(null));
+                ListedAlarm.of(verdict),
+                ToleratedFailures.of(verdict),
+                checked.findings().map(CapacityReport::of).orElse(null),
+                verdict.summary(),
+                ListedCause.of(verdict.causes()),
+                ListedCause.of(verdict.notices()));
     }
 
     Page<ListedCertificate> certificates(AdminRequest request) throws RefusedException, RequestException {

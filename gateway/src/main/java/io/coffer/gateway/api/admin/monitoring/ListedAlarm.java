@@ -3,7 +3,10 @@ package io.coffer.gateway.api.admin.monitoring;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.feature.health.Alarm;
 import io.coffer.gateway.feature.health.AlarmKind;
+import io.coffer.gateway.feature.health.Verdict;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** An alarm in the admin API. */
@@ -20,17 +23,27 @@ public record ListedAlarm(
         @Meaning("Empty unless it concerns one node or disk.")
         String nodeId,
 
-        @Meaning("Empty unless it concerns one disk.") String diskId) {
-    public static List<ListedAlarm> of(List<Alarm> alarms) {
-        return alarms.stream()
-                .map(alarm -> new ListedAlarm(
-                        alarm.kind(),
-                        alarm.kind().severity(),
-                        alarm.subject(),
-                        alarm.problem(),
-                        alarm.remedy(),
-                        Objects.toString(alarm.node(), ""),
-                        Objects.toString(alarm.disk(), "")))
+        @Meaning("Empty unless it concerns one disk.") String diskId,
+
+        @Meaning("The id of the first cause or notice that has it.")
+        String cause) {
+    public static List<ListedAlarm> of(Verdict verdict) {
+        Map<Alarm, String> causes = new HashMap<>();
+        verdict.all().forEach(cause -> cause.alarms().forEach(alarm -> causes.putIfAbsent(alarm, cause.id())));
+        return verdict.alarms().stream()
+                .map(alarm -> of(alarm, Objects.requireNonNull(causes.get(alarm))))
                 .toList();
+    }
+
+    static ListedAlarm of(Alarm alarm, String cause) {
+        return new ListedAlarm(
+                alarm.kind(),
+                alarm.kind().severity(),
+                alarm.subject(),
+                alarm.problem(),
+                alarm.remedy(),
+                Objects.toString(alarm.node(), ""),
+                Objects.toString(alarm.disk(), ""),
+                cause);
     }
 }

@@ -1,0 +1,129 @@
+package io.coffer.gateway.feature.health;
+
+import io.coffer.common.cluster.FailureDomain;
+import io.coffer.gateway.feature.durability.Tolerance;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The judgement of a survey, which the command, the console, the metrics and the messages all show.
+ *
+ * @param summary a few sentences on the most urgent cause, or on the failures that a store without one survives
+ * @param alarms the single alarms, the most urgent first
+ * @param all the causes and then the notices, the most urgent first; each alarm is in at least one
+ * @param tolerance empty while the metadata cannot be reached
+ */
+public record Verdict(String summary, List<Alarm> alarms, List<Cause> all, List<Tolerance> tolerance) {
+    /** @param since the beginning of a cause, by its id */
+    static Verdict of(Findings found, List<Alarm> alarms, ToLongFunction<String> since) {
+        List<Tolerance> tolerance = found.tolerance();
+        String survival = survival(tolerance);
+        List<Cause> all = new ArrayList<>(Folding.of(found, alarms, since, impact(alarms, survival)));
+        boolean harmed = all.stream().anyMatch(cause -> !cause.impact().isEmpty());
+        if (!harmed && isExposed(tolerance)) {
+            all.add(noRedundancy(survival));
+        }
+        if (found.backups().lastMillis() == 0 && found.backups().problem().isEmpty()) {
+            all.add(noBackup());
+        }
+        all.sort(Cause.MOST_URGENT_FIRST);
+        return new Verdict(summary(all, survival, isExposed(tolerance)), alarms, List.copyOf(all), tolerance);
+    }
+
+    /** The verdict while the system group does not answer. */
+    static Verdict of(Alarm unreachable, long sinceMillis) {
+        Cause cause = Cause.of(unreachable, sinceMillis);
+        return new Verdict(headline(cause), List.of(unreachable), List.of(cause), List.of());
+    }
+
+    /** The causes that need an operator. */
+    public List<Cause> causes() {
+        return all.stream().filter(cause -> !cause.isNotice()).toList();
+    }
+
+    public List<Cause> notices() {
+        return all.stream().filter(Cause::isNotice).toList();
+    }
+
+    private static String summary(List<Cause> all, String survival, boolean exposed) {
+        List<Cause> causes = all.stream().filter(cause -> !cause.isNotice()).toList();
+        if (causes.size() > 1) {
+            return headline(causes.getFirst()) + " There " + (causes.size() == 2 ? "is " : "are ")
+                    + Wording.count(causes.size() - 1, "other alarm") + ".";
+        }
+        return Stream.concat(causes.stream(), all.stream().filter(cause -> cause.sinceMillis() != 0))
+                .findFirst()
+                .map(Verdict::headline)
+                .orElse((exposed ? "Nothing has failed. " : "All is well. ") + survival);
+    }
+
+    private static String headline(Cause cause) {
+        String time = Wording.time(cause.sinceMillis());
+        String problem = cause.problem().contains(time)
+                ? cause.problem()
+                : "%s (%s, since %s)".formatted(cause.problem(), cause.subject(), time);
+        return (problem + " " + cause.impact()).strip();
+    }
+
+    private static String impact(List<Alarm> alarms, String survival) {
+        Set<AlarmKind> kinds = alarms.stream().map(Alarm::kind).collect(Collectors.toSet());
+        if (kinds.contains(AlarmKind.METADATA_UNREACHABLE)) {
+            return "The requests for some buckets fail.";
+        }
+        if (kinds.contains(AlarmKind.VOLUMES_UNAVAILABLE)) {
+            return "Some objects may be unreadable, and writes may fail.";
+        }
+        if (kinds.contains(AlarmKind.NO_OPEN_VOLUME)) {
+            return "Only the smallest objects can be written.";
+        }
+        return kinds.contains(AlarmKind.VOLUMES_AT_RISK) || kinds.contains(AlarmKind.DISK_FULL)
+                ? "Reads work, but writes may fail. " + survival
+                : "Reads and writes work. " + survival;
+    }
+
+    /** The levels run from disks to sites. */
+    private static String survival(List<Tolerance> levels) {
+        Tolerance widest = levels.reversed().stream()
+                .filter(level -> level.failures() > 0)
+                .findFirst()
+                .orElse(null);
+        if (widest == null) {
+            return levels.getFirst().limitedByMetadata()
+                    ? "One more failure can stop the store."
+                    : "One more failure can make objects unreadable.";
+        }
+        return "The data stay readable if any %s%s."
+                .formatted(
+                        widest.failures() == 1
+                                ? "one " + widest.level() + " fails"
+                                : widest.failures() + " " + widest.level() + "s fail",
+                        isExposed(levels) ? ", but not if a host does" : "");
+    }
+
+    /** Whether the store depends on one disk, or on one of several hosts. */
+    private static boolean isExposed(List<Tolerance> levels) {
+        return levels.stream()
+                .anyMatch(level -> level.failures() == 0
+                        && (level.level() == FailureDomain.DISK
+                                || (level.level() == FailureDomain.HOST && level.present() > 1)));
+    }
+
+    private static Cause noRedundancy(String survival) {
+        Fault fault = new Fault(AlarmKind.NO_REDUNDANCY, "the store");
+        fault.problem = survival;
+        fault.remedy =
+                "Add disks or hosts, and choose a protection that uses them. 'coffer admin protection plan' shows the choices.";
+        return fault.toCause("", 0, 0);
+    }
+
+    private static Cause noBackup() {
+        Fault fault = new Fault(AlarmKind.NO_BACKUP, "metadata backup");
+        fault.problem = "The metadata have no backup. If all their copies are lost, no object can be read again.";
+        fault.remedy = "Schedule backups with 'coffer admin backup schedule PLACE --every 1h --last 24'.";
+        return fault.toCause("", 0, 0);
+    }
+}
