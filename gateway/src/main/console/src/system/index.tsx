@@ -4,6 +4,7 @@ import { Monitoring } from "../support/Monitoring";
 import { Page } from "../ui/Page";
 import { Certificates } from "./Certificates";
 import { Jobs } from "./Jobs";
+import { Settings } from "./Settings";
 import { t } from "./texts";
 import { Upgrade } from "./Upgrade";
 
@@ -12,6 +13,7 @@ const TABS = [
   { title: t.jobs, to: "/system/jobs" },
   { title: t.certificates, to: "/system/certificates" },
   { title: t.monitoring, to: "/system/monitoring" },
+  { title: t.settings, to: "/system/settings" },
   { title: t.branding, to: "/system/branding" },
 ];
 
@@ -23,6 +25,7 @@ export default function System() {
         <Route path="jobs" element={<Jobs />} />
         <Route path="certificates" element={<Certificates />} />
         <Route path="monitoring" element={<Monitoring />} />
+        <Route path="settings" element={<Settings />} />
         <Route path="branding" element={<BrandingPage />} />
         <Route path="*" element={<Navigate to="/system/upgrade" replace />} />
       </Routes>

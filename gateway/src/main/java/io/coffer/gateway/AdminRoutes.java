@@ -3,6 +3,7 @@ package io.coffer.gateway;
 import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.api.admin.cluster.ClusterRoutes;
 import io.coffer.gateway.api.admin.cluster.SplitRoutes;
+import io.coffer.gateway.api.admin.config.ConfigRoutes;
 import io.coffer.gateway.api.admin.delivery.Callers;
 import io.coffer.gateway.api.admin.delivery.DeliveryRoutes;
 import io.coffer.gateway.api.admin.event.EventRoutes;
@@ -106,6 +107,7 @@ final class AdminRoutes {
                 features.scrapes,
                 parts.authority(),
                 !settings.console().metricsFrom().isEmpty()));
+        routes.addAll(ConfigRoutes.of(features.clusterSettings));
         routes.addAll(PriceRoutes.of(admin));
         routes.addAll(StatementRoutes.of(admin, reach, features.usageReports));
         routes.addAll(DeliveryRoutes.of(admin, callers, store.objects, access.addresses, features.domains, delivery));

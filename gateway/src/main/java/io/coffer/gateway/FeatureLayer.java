@@ -12,6 +12,7 @@ import io.coffer.gateway.feature.accesslog.AccessLogs;
 import io.coffer.gateway.feature.acme.Acme;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.branding.StoredBranding;
+import io.coffer.gateway.feature.config.ClusterSettings;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.PurgeOrders;
 import io.coffer.gateway.feature.delivery.StoredObjects;
@@ -83,6 +84,7 @@ final class FeatureLayer implements Measured {
     final QuotaSurvey quotaSurvey;
     final ClusterHealth health;
     final AlarmDelivery alarmDelivery;
+    final ClusterSettings clusterSettings;
     final StoredBranding branding;
     final BucketEvents events;
     final Replications replications;
@@ -222,7 +224,9 @@ final class FeatureLayer implements Measured {
 
         alarmDelivery =
                 measured(new AlarmDelivery(parts.alarms(), health::latest, metadata, inspection.peers(), clock));
-        alarmDelivery.job().ifPresent(job -> jobs.add(_ -> job));
+        // The process starts the jobs of alarm messages, ACME and the directory through their components.
+        clusterSettings =
+                new ClusterSettings(metadata, parts.map(), parts.sealer().sealer(), inspection.peers());
 
         branding = new StoredBranding(metadata, clock);
         Site site = new Site(

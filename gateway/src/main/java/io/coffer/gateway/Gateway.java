@@ -18,6 +18,8 @@ import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.browser.ClientAddresses;
 import io.coffer.gateway.access.browser.ConsoleSettings;
 import io.coffer.gateway.access.encryption.CustomerKeyRule;
+import io.coffer.gateway.access.federation.Federation;
+import io.coffer.gateway.access.federation.KeystoneLogins;
 import io.coffer.gateway.access.federation.Sources;
 import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Identities;
@@ -37,6 +39,7 @@ import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.acme.Acme;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
+import io.coffer.gateway.feature.config.SettingsWatch;
 import io.coffer.gateway.feature.delivery.cache.CacheSettings;
 import io.coffer.gateway.feature.domain.DomainWatch;
 import io.coffer.gateway.feature.health.CertificateInventory;
@@ -212,6 +215,28 @@ public final class Gateway implements Measured {
         return features.acme;
     }
 
+    public AlarmDelivery alarmDelivery() {
+        return features.alarmDelivery;
+    }
+
+    public Federation federation() {
+        return access.federation;
+    }
+
+    public KeystoneLogins keystone() {
+        return access.cloud;
+    }
+
+    /** Applies the settings that the cluster stores to the components that the process gives it. */
+    public SettingsWatch settings() {
+        return features.clusterSettings.watch();
+    }
+
+    /** The part of the shared background work that falls to this gateway. */
+    public GatewayShare.Source share(NodeId self) {
+        return () -> GatewayShare.of(store.maps.get(), self);
+    }
+
     /** The authorities whose certificates clients may log in with; none if that is not offered. */
     public List<X509Certificate> clientAuthorities() {
         return sources.clientAuthorities();
@@ -273,16 +298,15 @@ public final class Gateway implements Measured {
     }
 
     /**
-     * Starts all background jobs of a gateway. Call it before the first request, and close the result after the last.
+     * Starts the background jobs of a gateway, except those that depend on {@link #settings}. Call it before the first request, and close the result after the last.
      *
      * @param home the directory for access log lines that cannot be delivered yet; closing writes to it last
      * @param packAfter the age from which small objects are packed
      */
     public AutoCloseable startJobs(Scheduler scheduler, NodeId self, FileSystem home, Duration packAfter) {
-        GatewayShare.Source share = () -> GatewayShare.of(store.maps.get(), self);
+        GatewayShare.Source share = share(self);
         FeatureLayer.JobContext context = new FeatureLayer.JobContext(scheduler, self, share);
         List<Job> jobs = new ArrayList<>(access.identities.jobs());
-        access.federation.job(share).ifPresent(jobs::add);
         jobs.add(store.rootKeys.job());
         jobs.addAll(store.rewrites.jobs(share, packAfter));
         jobs.addAll(features.jobs(context));

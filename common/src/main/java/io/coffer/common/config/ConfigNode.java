@@ -5,6 +5,9 @@ import java.util.Map;
 
 /** A piece of a configuration file, with the line it is on. */
 sealed interface ConfigNode {
+    /** The line of a value that comes from no file. */
+    int NO_LINE = 0;
+
     int line();
 
     record Scalar(int line, String text) implements ConfigNode {}

@@ -7,6 +7,7 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,7 +55,7 @@ public final class ConfigSchema {
     }
 
     private static void collectValues(Object section, String path, Map<String, String> values) {
-        for (RecordComponent component : section.getClass().getRecordComponents()) {
+        for (RecordComponent component : componentsOf(section.getClass())) {
             Object value = valueOf(component, section);
             KeyTable<?> table = tableOf(component);
             String key = path + keyOf(component);
@@ -76,7 +77,7 @@ public final class ConfigSchema {
 
     private static void collect(
             Class<?> type, String path, String variable, @Nullable Object defaults, List<ConfigKey> keys) {
-        for (RecordComponent component : type.getRecordComponents()) {
+        for (RecordComponent component : componentsOf(type)) {
             KeyTable<?> table = tableOf(component);
             if (table != null) {
                 table.keys().forEach(key -> keys.add(new ConfigKey(key.path(), key.variable(), key.defaultValue())));
@@ -95,6 +96,13 @@ public final class ConfigSchema {
                 collect(element, key + ".", name.isEmpty() ? "" : name + "_", inner, keys);
             }
         }
+    }
+
+    /** The components that stand for keys. */
+    static List<RecordComponent> componentsOf(Class<?> type) {
+        return Arrays.stream(type.getRecordComponents())
+                .filter(component -> component.getType() != GivenKeys.class)
+                .toList();
     }
 
     /** The table whose keys the component receives; null for an ordinary component. */

@@ -28,7 +28,10 @@ final class RecordBinder {
     /** The keys of other records in the same file. */
     private final List<ConfigKey> others;
 
-    RecordBinder(String file, Map<String, String> environment, List<ConfigKey> others) {
+    private final GivenKeys givenKeys;
+
+    RecordBinder(String file, Map<String, String> environment, List<ConfigKey> others, GivenKeys givenKeys) {
+        this.givenKeys = givenKeys;
         this.others = others;
         this.file = file;
         this.environment = environment;
@@ -65,6 +68,10 @@ final class RecordBinder {
                 record(type, root, new Section("", ConfigSource.VARIABLE_PREFIX), ConfigSchema.defaultsOf(type)));
     }
 
+    <R extends Record> R bindSection(Class<R> type, String path, Mapping section) throws ConfigException {
+        return type.cast(record(type, section, new Section(path + ".", ""), ConfigSchema.defaultsOf(type)));
+    }
+
     private Object record(Class<?> type, @Nullable ConfigNode node, Section section, @Nullable Object defaults)
             throws ConfigException {
         Map<String, ConfigNode> entries = entries(node, section);
@@ -72,6 +79,10 @@ final class RecordBinder {
         RecordComponent[] components = type.getRecordComponents();
         Object[] values = new Object[components.length];
         for (int i = 0; i < components.length; i++) {
+            if (components[i].getType() == GivenKeys.class) {
+                values[i] = givenKeys;
+                continue;
+            }
             KeyTable<?> table = ConfigSchema.tableOf(components[i]);
             if (table != null) {
                 values[i] = table(table, entries);
@@ -107,7 +118,7 @@ final class RecordBinder {
 
     private void refuseUnknown(Class<?> type, Map<String, ConfigNode> entries, Section section) throws ConfigException {
         refuseUnknown(
-                Arrays.stream(type.getRecordComponents())
+                ConfigSchema.componentsOf(type).stream()
                         .filter(component -> !component.isAnnotationPresent(KeysOf.class))
                         .map(section::path)
                         .toList(),
@@ -246,8 +257,12 @@ final class RecordBinder {
         String fromEnvironment = ValueParser.canParse(element) ? environment.get(variable) : null;
         String path = section.path(component);
         if (fromEnvironment != null) {
-            for (String item : fromEnvironment.isBlank() ? new String[0] : fromEnvironment.split(",", -1)) {
-                values.add(fromVariable(element, variable, item.strip()));
+            for (String item : items(fromEnvironment)) {
+                values.add(fromVariable(element, variable, item));
+            }
+        } else if (node instanceof Scalar joined && joined.line() == ConfigNode.NO_LINE) {
+            for (String item : items(joined.text())) {
+                values.add(value(element, new Scalar(ConfigNode.NO_LINE, item), path));
             }
         } else if (node instanceof Sequence sequence) {
             for (ConfigNode item : sequence.items()) {
@@ -259,6 +274,12 @@ final class RecordBinder {
             values.addAll(defaults);
         }
         return List.copyOf(values);
+    }
+
+    private static List<String> items(String joined) {
+        return joined.isBlank()
+                ? List.of()
+                : Arrays.stream(joined.split(",", -1)).map(String::strip).toList();
     }
 
     private Object item(Class<?> element, ConfigNode item, String path) throws ConfigException {
@@ -326,10 +347,13 @@ final class RecordBinder {
                 }
             }
         }
-        return node == null ? new ConfigException(file + ": " + problem) : refusal(node, problem);
+        return node == null
+                ? new ConfigException(file.isEmpty() ? problem : file + ": " + problem)
+                : refusal(node, problem);
     }
 
     private ConfigException refusal(ConfigNode node, String problem) {
-        return new ConfigException(file + ":" + node.line() + ": " + problem);
+        return new ConfigException(
+                node.line() == ConfigNode.NO_LINE ? problem : file + ":" + node.line() + ": " + problem);
     }
 }

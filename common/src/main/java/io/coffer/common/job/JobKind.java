@@ -25,6 +25,7 @@ public enum JobKind {
     CACHE_PURGE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Applies purge requests to the delivery cache."),
     CERTIFICATE_REPORTS(
             Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the expiry of the certificates of a process."),
+    CLUSTER_SETTINGS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Applies the settings that the cluster stores."),
     CONVERSION(
             Ownership.SHARE, Pause.ALLOWED, "", "Rewrites the objects of buckets whose protection policy was changed."),
     CROSS_CHECK(Ownership.EVERY_PROCESS, Pause.REFUSED, "chunks", "Finds the chunks that members of volumes lack."),

@@ -54,6 +54,8 @@ public final class ValueNames {
     public static final String PAIR_LEDGER = listed("pair-ledger/");
     public static final String BRANDING = listed("branding");
     public static final String DECLARED_STATE = listed("declared-state");
+    public static final String SETTINGS = listed("settings");
+    public static final String SETTINGS_ALLOWED = listed("settings-allowed");
     public static final String PRICES = listed("prices");
     public static final String PROFILES = listed("profiles");
     public static final String PROFILE = listed("profile/");

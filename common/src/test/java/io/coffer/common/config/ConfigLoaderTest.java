@@ -65,6 +65,32 @@ class ConfigLoaderTest {
         return load(yaml, Map.of());
     }
 
+    record Tracked(S3 s3, List<Disk> disks, GivenKeys given) {}
+
+    @Test
+    void theSourcesOfTheGivenKeysAreKnownButAreNoKey() throws ConfigException {
+        String yaml = "s3: {listen: 'a:1', idle-timeout: 1m}\ndisks: [{path: a}]";
+        GivenKeys given = ConfigLoader.load(
+                        Tracked.class, new ConfigSource("c.yaml", yaml, Map.of("COFFER_S3_LISTEN", "b:2"), Set.of()))
+                .given();
+        assertThat(List.of("s3.listen", "s3.idle-timeout", "disks[0].path", "disks[0].weight"))
+                .map(key -> given.sourceOf(key).name())
+                .containsExactly("VARIABLE", "FILE", "FILE", "DEFAULT");
+        assertThatThrownBy(() ->
+                        ConfigLoader.load(Tracked.class, new ConfigSource("c.yaml", "given: {}", Map.of(), Set.of())))
+                .hasMessageContaining("unknown key given");
+    }
+
+    @Test
+    void aSectionIsLoadedFromTextsWithTheSameChecks() throws ConfigException {
+        S3 s3 = ConfigLoader.loadSection(
+                S3.class, "s3", Map.of("s3.base-domains", "a, b", "s3.tls.certificate", "c", "quiet", "x"));
+        assertThat(s3.baseDomains()).containsExactly("a", "b");
+        assertThat(s3.tls()).contains(new Tls("c", Optional.empty()));
+        assertThatThrownBy(() -> ConfigLoader.loadSection(S3.class, "s3", Map.of("s3.max-head-bytes", "1 B")))
+                .hasMessage("s3: max-head-bytes must be at least 1 KiB");
+    }
+
     @Test
     void nothingGivenIsTheDefaults() throws ConfigException {
         assertThat(load("")).isEqualTo(new Server());

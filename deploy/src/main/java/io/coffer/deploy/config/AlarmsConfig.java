@@ -1,6 +1,7 @@
 package io.coffer.deploy.config;
 
 import io.coffer.common.config.HostPort;
+import io.coffer.gateway.core.outbound.Trust;
 import io.coffer.gateway.core.outbound.WebClient;
 import io.coffer.gateway.feature.alert.MailDestination;
 import java.net.URI;
@@ -35,9 +36,10 @@ public record AlarmsConfig(String name, Duration criticalAfter, Duration warning
      * @param from the sender's address
      * @param to the recipients' addresses
      * @param user the name for the login; empty for no login
-     * @param password the password for the login. Set it through the variable
+     * @param password the password for the login. Keep it out of the configuration file
      * @param passwordFile a file with the password, instead of {@code password}. It is read for each message
      * @param caFile a PEM file of trusted CAs; empty for those of the Java runtime
+     * @param ca the trusted CAs as text in PEM, instead of {@code ca-file}
      */
     public record Email(
             Optional<HostPort> server,
@@ -47,12 +49,14 @@ public record AlarmsConfig(String name, Duration criticalAfter, Duration warning
             String user,
             String password,
             String passwordFile,
-            String caFile) {
+            String caFile,
+            String ca) {
         public Email() {
-            this(Optional.empty(), MailDestination.Security.STARTTLS, "", List.of(), "", "", "", "");
+            this(Optional.empty(), MailDestination.Security.STARTTLS, "", List.of(), "", "", "", "", "");
         }
 
         public Email {
+            Trust.checkSection(ca, caFile);
             to = List.copyOf(to);
             if (server.isEmpty() != to.isEmpty() || server.isEmpty() != from.isEmpty()) {
                 throw new IllegalArgumentException("server, from and to go together");
@@ -87,16 +91,18 @@ public record AlarmsConfig(String name, Duration criticalAfter, Duration warning
      * A web server to which alarms are posted.
      *
      * @param url the URL to which alarms are posted. See docs/operate/alarm-messages.md#a-webhook
-     * @param token the token for the {@code Authorization} header. Set it through the variable
+     * @param token the token for the {@code Authorization} header. Keep it out of the configuration file
      * @param tokenFile a file with the token, instead of {@code token}. It is read for each message
      * @param caFile a PEM file of trusted CAs; empty for those of the Java runtime
+     * @param ca the trusted CAs as text in PEM, instead of {@code ca-file}
      */
-    public record Webhook(String url, String token, String tokenFile, String caFile) {
+    public record Webhook(String url, String token, String tokenFile, String caFile, String ca) {
         public Webhook() {
-            this("", "", "", "");
+            this("", "", "", "", "");
         }
 
         public Webhook {
+            Trust.checkSection(ca, caFile);
             if (!url.isEmpty() && !canAsk(url)) {
                 throw new IllegalArgumentException("url must be like https://chat.example.org/hooks/1, without a user");
             }

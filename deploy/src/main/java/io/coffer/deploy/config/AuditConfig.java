@@ -1,6 +1,7 @@
 package io.coffer.deploy.config;
 
 import io.coffer.common.unit.DataSize;
+import io.coffer.gateway.core.outbound.Trust;
 import io.coffer.gateway.core.outbound.WebClient;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -53,15 +54,17 @@ public record AuditConfig(File file, Syslog syslog, Webhook webhook, int refusal
      * @param address a syslog server for the audit log: {@code udp://}, {@code tcp://} or {@code tls://}, a host and an optional port. See
      *     docs/operate/audit.md#syslog
      * @param caFile a PEM file of trusted CAs; empty for those of the Java runtime
+     * @param ca the trusted CAs as text in PEM, instead of {@code ca-file}
      * @param certificate a PEM file with a client certificate chain, for a server that requires one
      * @param key a PEM file with that certificate's private key
      */
-    public record Syslog(String address, String caFile, String certificate, String key) {
+    public record Syslog(String address, String caFile, String ca, String certificate, String key) {
         public Syslog() {
-            this("", "", "", "");
+            this("", "", "", "", "");
         }
 
         public Syslog {
+            Trust.checkSection(ca, caFile);
             if (!isEmptyOr(address, Syslog::isServer)) {
                 throw new IllegalArgumentException(
                         "address must be like udp://logs:514, tcp://logs:514 or tls://logs:6514");
@@ -85,17 +88,19 @@ public record AuditConfig(File file, Syslog syslog, Webhook webhook, int refusal
      * A web server to which records are posted.
      *
      * @param url the URL to which audit records are posted. See docs/operate/audit.md#a-webhook
-     * @param token the token for the {@code Authorization} header. Set it through the variable
+     * @param token the token for the {@code Authorization} header. Keep it out of the configuration file
      * @param tokenFile a file with the token, instead of {@code token}. It is read for each call
      * @param caFile a PEM file of trusted CAs; empty for those of the Java runtime
+     * @param ca the trusted CAs as text in PEM, instead of {@code ca-file}
      * @param timeout the timeout of one call
      */
-    public record Webhook(String url, String token, String tokenFile, String caFile, Duration timeout) {
+    public record Webhook(String url, String token, String tokenFile, String caFile, String ca, Duration timeout) {
         public Webhook() {
-            this("", "", "", "", Duration.ofSeconds(5));
+            this("", "", "", "", "", Duration.ofSeconds(5));
         }
 
         public Webhook {
+            Trust.checkSection(ca, caFile);
             if (!isEmptyOr(url, WebClient::canAsk)) {
                 throw new IllegalArgumentException("url must be like https://logs.example.org/coffer, without a user");
             }

@@ -35,10 +35,7 @@ public record CombinedConfig(
 
     private static <R extends Record> R load(Class<R> type, ConfigSource source, Map<String, String> overrides)
             throws ConfigException {
-        Map<String, String> variables = new HashMap<>(source.environment());
-        variables.putAll(overrides);
-        return ConfigLoader.load(
-                type, new ConfigSource(source.name(), source.yaml(), variables, source.otherVariables()), KEYS);
+        return ConfigLoader.load(type, source, KEYS, overrides);
     }
 
     private static Map<String, String> overrides(RolesConfig process, Node.Role role, RolesConfig.Server own) {

@@ -1,5 +1,6 @@
 package io.coffer.deploy.config;
 
+import io.coffer.common.config.GivenKeys;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.unit.DataSize;
 import io.coffer.dataserver.repair.RepairEngine;
@@ -23,7 +24,8 @@ public record DataserverConfig(
         Duration scrubPeriod,
         Duration crossCheckPeriod,
         Repair repair,
-        ServerConfig.Tracing tracing) {
+        ServerConfig.Tracing tracing,
+        GivenKeys given) {
     public DataserverConfig() {
         this(
                 new NodeConfig(),
@@ -33,7 +35,8 @@ public record DataserverConfig(
                 ServerConfig.Storage.DEFAULT.scrubPeriod(),
                 ServerConfig.Storage.DEFAULT.crossCheckPeriod(),
                 new Repair(),
-                new ServerConfig.Tracing());
+                new ServerConfig.Tracing(),
+                GivenKeys.NONE);
     }
 
     public DataserverConfig {

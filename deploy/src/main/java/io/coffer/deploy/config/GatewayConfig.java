@@ -1,5 +1,6 @@
 package io.coffer.deploy.config;
 
+import io.coffer.common.config.GivenKeys;
 import io.coffer.common.config.KeysOf;
 import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.access.federation.FederationSettings;
@@ -10,6 +11,7 @@ import io.coffer.gateway.core.switches.SwitchKeys;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.tier.LockSettings;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The configuration of {@code coffer gateway}. docs/reference/configuration.md is generated from the parameter comments of this record and its sections.
@@ -21,6 +23,8 @@ import java.time.Duration;
  * @param packAfter the age from which small objects are packed into erasure-coded extents. See docs/concepts/protection.md#small-objects-are-packed
  * @param declaredState a file with buckets, users, keys and limits, which the process applies before it is ready. Empty means none. See
  *     docs/use/declared-state.md#at-the-start-of-a-server
+ * @param clusterSettings whether the process uses the settings that the cluster stores. Empty means only in a store that release 0.4.0 or a later one
+ *     has founded. See docs/deploy/cluster-settings.md
  */
 public record GatewayConfig(
         NodeConfig node,
@@ -45,7 +49,9 @@ public record GatewayConfig(
         LockSettings locks,
         @KeysOf(SwitchKeys.class) Layer switches,
         FederationSettings federation,
-        SwiftSettings swift) {
+        SwiftSettings swift,
+        Optional<Boolean> clusterSettings,
+        GivenKeys given) {
     public GatewayConfig() {
         this(
                 new NodeConfig(),
@@ -70,7 +76,9 @@ public record GatewayConfig(
                 new LockSettings(),
                 Layer.EMPTY,
                 new FederationSettings(),
-                new SwiftSettings());
+                new SwiftSettings(),
+                Optional.empty(),
+                GivenKeys.NONE);
     }
 
     public GatewayConfig {
@@ -99,6 +107,8 @@ public record GatewayConfig(
                 swift,
                 alarms,
                 sftp,
+                clusterSettings,
+                given,
                 this);
     }
 

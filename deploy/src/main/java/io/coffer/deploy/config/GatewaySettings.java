@@ -1,11 +1,13 @@
 package io.coffer.deploy.config;
 
+import io.coffer.common.config.GivenKeys;
 import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.access.federation.FederationSettings;
 import io.coffer.gateway.api.swift.SwiftSettings;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.store.tier.LockSettings;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The settings of the gateway role, which the configuration of each kind of process supplies.
@@ -34,4 +36,6 @@ public record GatewaySettings(
         SwiftSettings swift,
         AlarmsConfig alarms,
         SftpConfig sftp,
+        Optional<Boolean> clusterSettings,
+        GivenKeys given,
         Record configuration) {}

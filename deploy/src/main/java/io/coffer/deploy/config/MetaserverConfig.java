@@ -1,6 +1,7 @@
 package io.coffer.deploy.config;
 
 import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.config.GivenKeys;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.config.KeysOf;
 import io.coffer.common.unit.DataSize;
@@ -26,6 +27,8 @@ import java.util.stream.Stream;
  * @param rpc the listener for calls from all other nodes
  * @param raft the listener for Raft traffic between metaservers
  * @param scrubPeriod the period in which all metadata are read and checked once
+ * @param clusterSettings whether the process uses the settings that the cluster stores. Empty means only in a store that release 0.4.0 or a later one
+ *     has founded. See docs/deploy/cluster-settings.md
  */
 public record MetaserverConfig(
         NodeConfig node,
@@ -44,7 +47,9 @@ public record MetaserverConfig(
         ServerConfig.Recovery recovery,
         AuditConfig audit,
         OutboundConfig outbound,
-        @KeysOf(SwitchKeys.class) Layer switches) {
+        @KeysOf(SwitchKeys.class) Layer switches,
+        Optional<Boolean> clusterSettings,
+        GivenKeys given) {
     public MetaserverConfig() {
         this(
                 new NodeConfig(),
@@ -63,7 +68,9 @@ public record MetaserverConfig(
                 new ServerConfig.Recovery(),
                 new AuditConfig(),
                 new OutboundConfig(),
-                Layer.EMPTY);
+                Layer.EMPTY,
+                Optional.empty(),
+                GivenKeys.NONE);
     }
 
     /** A metaserver runs a gateway for the admin API only, which needs few buffers. */
@@ -88,6 +95,8 @@ public record MetaserverConfig(
                 new SwiftSettings(),
                 new AlarmsConfig(),
                 new SftpConfig(),
+                clusterSettings,
+                given,
                 this);
     }
 

@@ -1,6 +1,7 @@
 package io.coffer.deploy.config;
 
 import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.config.GivenKeys;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.config.KeysOf;
 import io.coffer.common.lifecycle.LifecycleDay;
@@ -37,6 +38,8 @@ import java.util.regex.Pattern;
  * @param directories one directory for each disk, in any order. Each also holds the metadata and the keys. See docs/deploy/configure.md#several-disks
  * @param declaredState a file with buckets, users, keys and limits, which the process applies before it is ready. Empty means none. See
  *     docs/use/declared-state.md#at-the-start-of-a-server
+ * @param clusterSettings whether the process uses the settings that the cluster stores. Empty means only in a store that release 0.4.0 or a later one
+ *     has founded. See docs/deploy/cluster-settings.md
  */
 public record ServerConfig(
         List<String> directories,
@@ -60,7 +63,9 @@ public record ServerConfig(
         LockSettings locks,
         @KeysOf(SwitchKeys.class) Layer switches,
         FederationSettings federation,
-        SwiftSettings swift) {
+        SwiftSettings swift,
+        Optional<Boolean> clusterSettings,
+        GivenKeys given) {
     public ServerConfig() {
         this(
                 List.of("data"),
@@ -84,7 +89,9 @@ public record ServerConfig(
                 new LockSettings(),
                 Layer.EMPTY,
                 new FederationSettings(),
-                new SwiftSettings());
+                new SwiftSettings(),
+                Optional.empty(),
+                GivenKeys.NONE);
     }
 
     public ServerConfig {
@@ -116,12 +123,14 @@ public record ServerConfig(
                 swift,
                 alarms,
                 sftp,
+                clusterSettings,
+                given,
                 this);
     }
 
-    public ServerConfig withDirectories(List<String> given) {
+    public ServerConfig withDirectories(List<String> others) {
         return new ServerConfig(
-                given,
+                others,
                 s3,
                 admin,
                 tls,
@@ -142,7 +151,9 @@ public record ServerConfig(
                 locks,
                 switches,
                 federation,
-                swift);
+                swift,
+                clusterSettings,
+                given.withOption("directories"));
     }
 
     public ServerConfig withS3(HostPort address) {
@@ -168,7 +179,9 @@ public record ServerConfig(
                 locks,
                 switches,
                 federation,
-                swift);
+                swift,
+                clusterSettings,
+                given.withOption("s3.address"));
     }
 
     public ServerConfig withAdmin(HostPort address) {
@@ -194,7 +207,9 @@ public record ServerConfig(
                 locks,
                 switches,
                 federation,
-                swift);
+                swift,
+                clusterSettings,
+                given.withOption("admin.address"));
     }
 
     /**

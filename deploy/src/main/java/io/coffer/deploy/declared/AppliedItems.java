@@ -33,7 +33,8 @@ public record AppliedItems(NavigableMap<Long, Long> values) {
                 if (item.secret()) {
                     values.put(hash(secretKey, item.name() + '\n' + item.value()), 0L);
                 } else {
-                    values.put(hash(PUBLIC_KEY, item.name()), hash(PUBLIC_KEY, item.value()));
+                    byte[] key = item.secrecy() == Item.Secrecy.NONE ? PUBLIC_KEY : secretKey;
+                    values.put(hash(PUBLIC_KEY, item.name()), hash(key, item.value()));
                 }
             }
             return new AppliedItems(values);

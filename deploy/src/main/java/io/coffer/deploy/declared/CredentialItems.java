@@ -97,7 +97,7 @@ final class CredentialItems {
         items.add(new Item(
                 "secret of " + item.name(),
                 secret,
-                true,
+                Item.Secrecy.WHOLLY,
                 List.of(item),
                 store -> store.exists(item) ? compareSecret(store, item, id, secret) : Finding.SAME));
         key.policy()

@@ -21,7 +21,8 @@ record Declaration(
         List<Group> groups,
         List<User> users,
         List<Key> keys,
-        List<DeclaredBucket> buckets) {
+        List<DeclaredBucket> buckets,
+        List<Setting> settings) {
     private static final Pattern TENANT_NAME = Pattern.compile("[a-z0-9][a-z0-9_.-]{0,63}");
     private static final Pattern ACCOUNT_NAME = Pattern.compile("(?![0-9]{12}$)[A-Za-z0-9_][A-Za-z0-9_.@+-]{0,63}");
     private static final Pattern EMAIL = Pattern.compile("[^\\s@]{1,64}@[^\\s@]{1,189}");
@@ -38,6 +39,19 @@ record Declaration(
                 users,
                 keys,
                 buckets);
+    }
+
+    record Setting(String key, Optional<String> value, Optional<String> variable, Optional<String> file) {
+        Setting {
+            require(
+                    Stream.of(value, variable, file).filter(Optional::isPresent).count() == 1,
+                    "give exactly one of value, variable and file");
+        }
+
+        @Override
+        public String toString() {
+            return "Setting[" + key + "]";
+        }
     }
 
     record Tenant(

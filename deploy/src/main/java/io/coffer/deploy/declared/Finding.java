@@ -16,6 +16,15 @@ record Finding(Plan.Action action, String from, String to, Write write) {
         void run() throws IOException;
     }
 
+    /** A write has failed, but the other items are applied, and the next start tries again. */
+    static final class PostponedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        PostponedException(String reason) {
+            super(reason);
+        }
+    }
+
     static Finding create(Write write) {
         return set("", "", write);
     }

@@ -8,10 +8,22 @@ import java.util.List;
  *
  * @param name unique in a file, such as "versioning of bucket photos". Its hash is stored, so the wording must stay
  * @param value the declared value; empty if the item is only the existence of something
- * @param secret whether the value must neither be shown nor hashed without a key
  * @param needs the items that must exist first
  */
-record Item(String name, String value, boolean secret, List<Item> needs, Comparison comparison) {
+record Item(String name, String value, Secrecy secrecy, List<Item> needs, Comparison comparison) {
+    /** A value with a secret is never shown, and never hashed without a key. */
+    enum Secrecy {
+        NONE,
+        /** The value contains secrets, and a file may return to an earlier one. */
+        PARTLY,
+        /** The value is a secret, which a start applies only once. */
+        WHOLLY
+    }
+
+    boolean secret() {
+        return secrecy == Secrecy.WHOLLY;
+    }
+
     /** Reads the store and changes nothing in it. The items in {@code needs} may still be missing. */
     @FunctionalInterface
     interface Comparison {
@@ -19,12 +31,12 @@ record Item(String name, String value, boolean secret, List<Item> needs, Compari
     }
 
     static Item thing(String name, List<Item> needs, Comparison comparison) {
-        return new Item(name, "", false, needs, comparison);
+        return new Item(name, "", Secrecy.NONE, needs, comparison);
     }
 
     /** A setting of this item. */
     Item part(String setting, String declared, Comparison ofSetting) {
-        return new Item(setting + " of " + name, declared, false, List.of(this), ofSetting);
+        return new Item(setting + " of " + name, declared, Secrecy.NONE, List.of(this), ofSetting);
     }
 
     @Override

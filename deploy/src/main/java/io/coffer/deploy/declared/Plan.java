@@ -132,6 +132,9 @@ public final class Plan {
                 beginning.accept(step.change());
                 try {
                     step.finding.write().run();
+                } catch (Finding.PostponedException e) {
+                    beginning.accept(new Change(Action.SKIP, step.item.name(), "", String.valueOf(e.getMessage())));
+                    continue;
                 } catch (IOException e) {
                     throw new IOException(step.item.name() + ": " + e.getMessage(), e);
                 }

@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param directory that of the declaring file, for relative paths
  */
 record Secrets(Map<String, String> environment, File directory) {
-    private static final int MAX_BYTES = 4096;
+    /** Enough for the certificates of several authorities. */
+    private static final int MAX_BYTES = 32 << 10;
 
     /** Empty if none of the three is given. A fault is an {@link IllegalArgumentException} that does not quote the value. */
     Optional<String> read(Optional<String> inline, Optional<String> variable, Optional<String> file) {

@@ -47,7 +47,7 @@ public final class StateFile {
                     declaration,
                     new Secrets(environment, new File(String.valueOf(file.getParent()))),
                     source.isBlank());
-            state.items(ROOT, _ -> false);
+            state.items(ROOT, _ -> false, true);
             return state;
         } catch (ConfigException e) {
             throw new IOException(e.getMessage(), e);
@@ -61,7 +61,7 @@ public final class StateFile {
 
     /** The plan of the command, which compares every item. */
     public Plan plan(Store store, boolean replaceSecrets, Consumer<String> progress) throws IOException {
-        Plan plan = new Plan(items(store.ownAccount(), _ -> replaceSecrets), store, _ -> false, progress);
+        Plan plan = new Plan(items(store.ownAccount(), _ -> replaceSecrets, false), store, _ -> false, progress);
         // People often end the command at its question, which would leave the keys behind.
         store.deleteKeys();
         return plan;
@@ -70,16 +70,16 @@ public final class StateFile {
     /** The plan of a server's start, which compares only new and changed items. It replaces the secrets of keys that earlier starts have applied. */
     public Plan plan(Store store, AppliedItems applied, AppliedItems.Hashes hashes) throws IOException {
         Predicate<Item> isSettled = item -> applied.includes(hashes.of(List.of(item)));
-        return new Plan(items(ROOT, isSettled), store, isSettled, _ -> {});
+        return new Plan(items(ROOT, isSettled, true), store, isSettled, _ -> {});
     }
 
     /** Whether a start has nothing to compare. */
     public boolean isSettled(AppliedItems applied, AppliedItems.Hashes hashes) throws IOException {
-        return applied.includes(hashes.of(items(ROOT, _ -> false)));
+        return applied.includes(hashes.of(items(ROOT, _ -> false, true)));
     }
 
-    /** Keys and passwords come last, so that nobody can sign in before the policies that restrict them are in place. */
-    private List<Item> items(String ownAccount, Predicate<Item> mayReplaceSecret) throws IOException {
+    /** Keys, passwords and login providers come last, so that nobody can sign in before the policies that restrict them are in place. */
+    private List<Item> items(String ownAccount, Predicate<Item> mayReplaceSecret, boolean atStart) throws IOException {
         Items items = new Items();
         try {
             declaration.tenants().forEach(tenant -> IdentityItems.addTenant(items, tenant));
@@ -91,6 +91,7 @@ public final class StateFile {
                     account.buckets().forEach(bucket -> new BucketItems(items, account.name(), bucket).add()));
             accounts.forEach(
                     account -> new CredentialItems(items, account.name(), secrets, mayReplaceSecret).add(account));
+            new SettingItems(secrets, atStart).add(items, declaration.settings());
             Declaration.require(
                     items.all().size() <= MAX_ITEMS, "a file declares at most " + MAX_ITEMS + " things and settings");
         } catch (IllegalArgumentException e) {

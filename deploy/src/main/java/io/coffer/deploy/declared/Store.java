@@ -112,6 +112,14 @@ public final class Store implements AutoCloseable {
         require(admin.api(method, path, Map.of(), document));
     }
 
+    StoreClient.Answer post(String path, Map<String, ?> document) throws IOException {
+        return admin.api("POST", path, Map.of(), document);
+    }
+
+    JsonNode json(StoreClient.Answer answer) throws IOException {
+        return admin.json(answer);
+    }
+
     /** The bucket of this name that the account owns, as the admin API lists it; a missing node if there is none. */
     JsonNode bucket(String account, String name) throws IOException {
         if (account.equals(ownAccount()) && !isOperator()) {

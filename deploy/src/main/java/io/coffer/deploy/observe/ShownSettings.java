@@ -1,11 +1,17 @@
 package io.coffer.deploy.observe;
 
 import io.coffer.common.config.ConfigSchema;
+import io.coffer.common.config.GivenKeys;
 import io.coffer.gateway.core.audit.Redaction;
+import io.coffer.gateway.feature.config.NodeSettings;
+import io.coffer.gateway.feature.config.SettingKeys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Prints the effective configuration without its secrets. They are recognised by the words in their keys, so that new settings are covered too. */
-final class ShownSettings {
+public final class ShownSettings {
     /** The addresses of webhooks and the arguments of commands often contain secrets. */
     private static final Pattern SECRET =
             Pattern.compile("(token|secret|password|passphrase|credentials?|hmac|key)$|hook|command");
@@ -30,7 +36,22 @@ final class ShownSettings {
         return text.toString();
     }
 
+    /** @param digest tells values apart that are not shown whole */
+    public static NodeSettings report(
+            String role, Record configuration, GivenKeys given, UnaryOperator<String> digest) {
+        List<NodeSettings.Value> values = new ArrayList<>();
+        ConfigSchema.values(configuration).forEach((key, value) -> {
+            String shown = shown(key, value);
+            values.add(new NodeSettings.Value(
+                    key, shown, given.sourceOf(key), shown.equals(value) ? "" : digest.apply(value)));
+        });
+        return new NodeSettings(role, values, List.of());
+    }
+
     private static String shown(String key, String value) {
+        if (key.endsWith(".ca") && !value.isEmpty()) {
+            return SettingKeys.CERTIFICATES;
+        }
         if (SECRET.matcher(key).find()
                 && !HARMLESS_KEY.matcher(key).find()
                 && !HARMLESS_VALUE.matcher(value).matches()) {

@@ -33,7 +33,7 @@ final class AlarmDestinations {
                 MailDestination.Server server = new MailDestination.Server(
                         email.server().get(),
                         email.security(),
-                        Trust.ofFile(email.caFile()),
+                        Trust.ofSection(email.ca(), email.caFile()),
                         email.user(),
                         credential(email.password(), email.passwordFile()));
                 destinations.add(new MailDestination(server, email.from(), email.to(), guard));
@@ -44,7 +44,7 @@ final class AlarmDestinations {
                         URI.create(webhook.url()),
                         credential(webhook.token(), webhook.tokenFile()),
                         guard,
-                        Trust.ofFile(webhook.caFile())));
+                        Trust.ofSection(webhook.ca(), webhook.caFile())));
             }
         } catch (IOException e) {
             throw new StartException("can't use the destinations of alarms: " + e.getMessage(), e);

@@ -45,23 +45,31 @@ public final class AuditDestinations {
     public static AuditTrail start(
             AuditConfig config, OutboundConfig outbound, String node, FileSystem home, InstantSource clock)
             throws StartException {
-        OutboundGuard guard = outbound.guards().configured();
         List<AuditSink> sinks = new ArrayList<>();
         try {
             if (config.file().enabled()) {
                 sinks.add(files(config.file(), home));
             }
-            AuditConfig.Syslog syslog = config.syslog();
-            if (!syslog.address().isEmpty()) {
-                sinks.add(new SyslogSink(URI.create(syslog.address()), node, guard, tls(syslog), clock));
-            }
-            if (!config.webhook().url().isEmpty()) {
-                sinks.add(webhook(config.webhook(), guard));
-            }
+            sinks.addAll(servers(config, outbound, node, clock));
         } catch (IOException e) {
             throw new StartException("can't start the audit log: " + e.getMessage(), e);
         }
         return AuditTrail.start(new AuditTrail.Settings(node, config.refusalsPerMinute()), sinks, clock, Ticker.SYSTEM);
+    }
+
+    /** The destinations besides the files. They connect when they get their first record. */
+    static List<AuditSink> servers(AuditConfig config, OutboundConfig outbound, String node, InstantSource clock)
+            throws IOException {
+        OutboundGuard guard = outbound.guards().configured();
+        List<AuditSink> sinks = new ArrayList<>();
+        AuditConfig.Syslog syslog = config.syslog();
+        if (!syslog.address().isEmpty()) {
+            sinks.add(new SyslogSink(URI.create(syslog.address()), node, guard, tls(syslog), clock));
+        }
+        if (!config.webhook().url().isEmpty()) {
+            sinks.add(webhook(config.webhook(), guard));
+        }
+        return sinks;
     }
 
     private static AuditSink files(AuditConfig.File config, FileSystem home) throws IOException {
@@ -85,7 +93,7 @@ public final class AuditDestinations {
     }
 
     private static SyslogSink.Tls tls(AuditConfig.Syslog config) throws IOException {
-        Trust trust = Trust.ofFile(config.caFile());
+        Trust trust = Trust.ofSection(config.ca(), config.caFile());
         if (config.certificate().isEmpty()) {
             return () -> trust;
         }
@@ -99,7 +107,8 @@ public final class AuditDestinations {
     private static AuditSink webhook(AuditConfig.Webhook config, OutboundGuard guard) throws IOException {
         WebhookSink.Token token = config.tokenFile().isEmpty() ? config::token : () -> read(config.tokenFile());
         token.get();
-        WebClient client = new WebClient(guard, Trust.ofFile(config.caFile()), config.timeout(), MAX_ANSWER_BYTES);
+        WebClient client =
+                new WebClient(guard, Trust.ofSection(config.ca(), config.caFile()), config.timeout(), MAX_ANSWER_BYTES);
         return new WebhookSink(client, URI.create(config.url()), token);
     }
 

@@ -9,6 +9,7 @@ import io.coffer.gateway.core.http.HostCertificate;
 import io.coffer.gateway.core.http.TlsIdentity;
 import io.coffer.gateway.core.http.TlsSource;
 import io.coffer.gateway.core.outbound.Trust;
+import io.coffer.gateway.feature.acme.AcmeSettings;
 import java.io.File;
 import java.io.IOException;
 import java.time.Instant;
@@ -57,13 +58,13 @@ final class Certificates implements TlsSource {
     }
 
     /** Reads the authorities for the connection to the ACME directory, and refuses a DNS hook that cannot run. */
-    static Trust acmeTrust(ServerConfig.Tls tls) throws StartException {
-        File hook = new File(tls.acme().dnsHook());
-        if (!tls.acme().dnsHook().isEmpty() && !(hook.isFile() && hook.canExecute())) {
+    static Trust acmeTrust(AcmeSettings acme) throws StartException {
+        File hook = new File(acme.dnsHook());
+        if (!acme.dnsHook().isEmpty() && !(hook.isFile() && hook.canExecute())) {
             throw new StartException("can't use tls.acme.dns-hook: " + hook + " is not an executable file");
         }
         try {
-            return Trust.ofFile(tls.acme().caFile());
+            return Trust.ofSection(acme.ca(), acme.caFile());
         } catch (IOException e) {
             throw new StartException("can't use tls.acme.ca-file: " + e.getMessage(), e);
         }

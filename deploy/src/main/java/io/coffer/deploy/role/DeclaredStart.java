@@ -114,7 +114,7 @@ public final class DeclaredStart {
     private static void run(
             Plan plan, AppliedItems.Hashes hashes, NamedValue<AppliedItems, MetadataUnavailableException> record)
             throws IOException {
-        plan.apply(change -> LOG.info("declared state: {}", change.text()), hashes, done -> {
+        plan.apply(DeclaredStart::log, hashes, done -> {
             try {
                 record.update(applied -> applied.plus(done));
             } catch (RefusedException | MetadataUnavailableException e) {
@@ -123,7 +123,15 @@ public final class DeclaredStart {
         });
         plan.changes().stream()
                 .filter(change -> change.action() == Plan.Action.SKIP)
-                .forEach(change -> LOG.warn("declared state: {}", change.text()));
+                .forEach(DeclaredStart::log);
+    }
+
+    private static void log(Plan.Change change) {
+        if (change.action() == Plan.Action.SKIP) {
+            LOG.warn("declared state: {}", change.text());
+        } else {
+            LOG.info("declared state: {}", change.text());
+        }
     }
 
     @FunctionalInterface

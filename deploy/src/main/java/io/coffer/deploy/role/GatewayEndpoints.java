@@ -12,7 +12,6 @@ import io.coffer.gateway.core.http.ExchangeHandler;
 import io.coffer.gateway.core.http.HttpLimits;
 import io.coffer.gateway.core.http.HttpServer;
 import io.coffer.gateway.core.http.TlsSource;
-import io.coffer.gateway.feature.acme.Acme;
 import io.coffer.gateway.feature.acme.AcmeWatch;
 import io.coffer.gateway.feature.domain.DomainWatch;
 import io.coffer.gateway.feature.health.KnownCertificate;
@@ -72,15 +71,13 @@ public final class GatewayEndpoints {
             Certificates.requireReadable(tls);
             files.warnOfMissingNames();
         }
-        Acme.Configured acme = gateway.acme()
-                .configure(
-                        tls.acme(), Certificates.acmeTrust(tls), parts.context().node());
+        AcmeWatch acme = gateway.acme().watch();
         Optional<DomainWatch> domains = Optional.of(gateway.domains());
         this.admin = Endpoints.listenAdmin(
                 parts.context(),
                 adminConfig.address(),
                 tls.enabled()
-                        ? Optional.of(new PresentedCertificates(files, acme.watch(), Optional.empty(), List.of()))
+                        ? Optional.of(new PresentedCertificates(files, acme, Optional.empty(), List.of()))
                         : Optional.empty(),
                 config.maxConnections(),
                 config.forwarded().before(gateway.admin()));
@@ -88,7 +85,7 @@ public final class GatewayEndpoints {
         this.s3 = listen(
                 "s3",
                 ofS3,
-                new PresentedCertificates(files, acme.watch(), domains, gateway.clientAuthorities()),
+                new PresentedCertificates(files, acme, domains, gateway.clientAuthorities()),
                 gateway.s3(),
                 config,
                 parts);
@@ -99,7 +96,7 @@ public final class GatewayEndpoints {
                 : Optional.of(listen(
                         "sites",
                         ofSites,
-                        new PresentedCertificates(files, acme.watch(), domains, List.of()),
+                        new PresentedCertificates(files, acme, domains, List.of()),
                         gateway.sites(),
                         config,
                         parts));
@@ -108,7 +105,7 @@ public final class GatewayEndpoints {
                 : Optional.of(listen(
                         "swift",
                         ofSwift,
-                        new PresentedCertificates(files, acme.watch(), Optional.empty(), List.of()),
+                        new PresentedCertificates(files, acme, Optional.empty(), List.of()),
                         gateway.swift(),
                         config,
                         parts));
@@ -116,7 +113,6 @@ public final class GatewayEndpoints {
                 server -> gateway.addresses().servesSwiftAt(server.ports().getFirst(), swiftConfig.url()));
         Stream.concat(Stream.of(admin, s3), sites.stream())
                 .forEach(server -> gateway.certificates().include(() -> certificatesOf(server, gateway.domains())));
-        parts.context().resources().add(parts.context().scheduler().start(acme.jobs()));
         parts.context().resources().<AutoCloseable>add(gateway::endWatches);
     }
 
@@ -169,7 +165,7 @@ public final class GatewayEndpoints {
         if (hasHttps(config, tls)) {
             Certificates.requireReadable(tls);
         }
-        Certificates.acmeTrust(tls);
+        Certificates.acmeTrust(tls.acme());
         Ports.requireFree(ports(config, "--s3", admin, "--admin", swift));
     }
 

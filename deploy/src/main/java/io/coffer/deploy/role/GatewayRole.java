@@ -124,6 +124,12 @@ public final class GatewayRole {
                         .map(identity -> new KnownCertificate(
                                 KnownCertificate.Kind.NODE, "node certificate", identity.expires()))
                         .toList());
+        gateway.acme()
+                .configure(
+                        settings.tls().acme(),
+                        Certificates.acmeTrust(settings.tls().acme()));
+        gateway.settings()
+                .load(new Components(settings, gateway, audit, context).describe(clusterKey.sealer(context.random())));
     }
 
     private static Gateway.Settings gatewaySettings(GatewaySettings settings, String defaultPolicy) {
@@ -158,13 +164,15 @@ public final class GatewayRole {
         resources.add(
                 homeWriters.apply(gateway.startJobs(context.scheduler(), context.node(), home, settings.packAfter())));
         resources.add(relay.listen(context.scheduler(), gateway.responder()));
-        return new GatewayEndpoints(
+        GatewayEndpoints endpoints = new GatewayEndpoints(
                 settings.s3(),
                 settings.admin(),
                 settings.tls(),
                 settings.swift(),
                 new GatewayEndpoints.Parts(
                         gateway, keys, context, SftpEndpoint.open(settings.sftp(), gateway, clusterKey, context)));
+        resources.add(gateway.settings().start(context.scheduler()));
+        return endpoints;
     }
 
     /** Logs the settings that an operator should know about. */
@@ -178,6 +186,7 @@ public final class GatewayRole {
         context.resources().add(context.scheduler().start(gateway.certificates().job(context.node())));
         context.resources().add(gateway.startServingJobs(context.scheduler(), Node.Role.METASERVER));
         context.resources().add(relay.listen(context.scheduler(), gateway.responder()));
+        context.resources().add(gateway.settings().start(context.scheduler()));
         return Endpoints.listenAdmin(
                 context,
                 settings.admin().address(),

@@ -9,6 +9,7 @@ import io.coffer.common.config.ConfigSchema;
 import io.coffer.common.config.KeyTable;
 import io.coffer.common.suite.GeneratedPage;
 import io.coffer.deploy.config.GatewayConfig;
+import io.coffer.deploy.config.StorableKeys;
 import io.coffer.gateway.core.switches.SwitchKeys;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
@@ -35,7 +36,7 @@ final class ConfigurationPageTest {
 
             This page lists the settings of `coffer server`, `gateway`, `metaserver` and `dataserver`, and of the agent `coffer hardware`. [Configure](../deploy/configure.md) explains how
             they are read and how values are written. [`coffer node`](../deploy/node.md) accepts the settings of all three roles besides its own. A blank default means that the setting is empty. `[]` marks a list of sections, which only a
-            file can set.
+            file can set. The processes include `cluster` if [the cluster can store the setting](../deploy/cluster-settings.md).
 
             `s3.profile` names a built-in [profile](../use/profiles.md), such as `nhn` or `backup`, and every [profile setting](switches.md) is also a
             key of the configuration. All servers except dataservers accept these keys, which are not repeated here.
@@ -73,6 +74,20 @@ final class ConfigurationPageTest {
         GeneratedPage.assertCurrent("reference/configuration.md", page.toString());
     }
 
+    /** The console's form shows these texts, without the references to the manual and the hints for files. */
+    @Test
+    void theProgramHasTheMeaningsOfTheSettingsThatTheClusterStores() throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (ConfigKey key : ConfigSchema.of(GatewayConfig.class).keys()) {
+            if (StorableKeys.isStorable(key.path())) {
+                String meaning = meaning(GatewayConfig.class, key.path())
+                        .replaceAll(" See \\[.*| Keep it out of .*|, instead of `ca-file`|`", "");
+                text.append(key.path()).append('\t').append(meaning).append('\n');
+            }
+        }
+        GeneratedPage.assertCurrent("../deploy/src/main/resources/" + StorableKeys.MEANINGS, text.toString());
+    }
+
     @Test
     void aSettingWithoutACommentIsRefused() {
         assertThatThrownBy(() -> meaning(GatewayConfig.class, "shutdown"))
@@ -87,7 +102,7 @@ final class ConfigurationPageTest {
                         code(key.defaultValue()),
                         roles.containsAll(List.of("server", "gateway", "metaserver", "dataserver"))
                                 ? "all"
-                                : String.join(", ", roles),
+                                : String.join(", ", roles) + (StorableKeys.isStorable(key.path()) ? ", cluster" : ""),
                         row.meaning())
                 .stream()
                 .map(cell -> cell.replace("|", "\\|"))

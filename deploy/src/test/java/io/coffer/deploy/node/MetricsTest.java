@@ -67,7 +67,7 @@ class MetricsTest {
                     Duration.ofDays(1),
                     Duration.ofDays(1),
                     new AlarmsConfig.Email(),
-                    new AlarmsConfig.Webhook("http://" + cluster.s3Address(), "", "", "")));
+                    new AlarmsConfig.Webhook("http://" + cluster.s3Address(), "", "", "", "")));
             cluster.serveSftp();
             cluster.startGateway("");
             assertThat(cluster.request("PUT", "/bucket", new byte[0]).statusCode())

@@ -157,7 +157,9 @@ final class SmallCluster implements AutoCloseable {
                         first.recovery(),
                         first.audit(),
                         first.outbound(),
-                        first.switches()),
+                        first.switches(),
+                        first.clusterSettings(),
+                        first.given()),
                 processEnvironment());
         return keep(started);
     }
@@ -314,7 +316,9 @@ final class SmallCluster implements AutoCloseable {
                 defaults.recovery(),
                 defaults.audit(),
                 defaults.outbound(),
-                defaults.switches());
+                defaults.switches(),
+                defaults.clusterSettings(),
+                defaults.given());
     }
 
     private DataserverConfig dataserver(NodeConfig node, String disk, HostPort chunksAt, HostPort adminAt) {
@@ -327,7 +331,8 @@ final class SmallCluster implements AutoCloseable {
                 defaults.scrubPeriod(),
                 defaults.crossCheckPeriod(),
                 defaults.repair(),
-                tracing);
+                tracing,
+                defaults.given());
     }
 
     private GatewayConfig gateway(String token) {
@@ -359,7 +364,9 @@ final class SmallCluster implements AutoCloseable {
                 defaults.locks(),
                 defaults.switches(),
                 defaults.federation(),
-                defaults.swift());
+                defaults.swift(),
+                defaults.clusterSettings(),
+                defaults.given());
     }
 
     private NodeConfig node(String name, String token) {

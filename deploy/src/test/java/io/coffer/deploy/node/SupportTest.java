@@ -93,7 +93,7 @@ class SupportTest {
                     Duration.ZERO,
                     Duration.ofHours(1),
                     new AlarmsConfig.Email(),
-                    new AlarmsConfig.Webhook(url, PLANTED, "", "")));
+                    new AlarmsConfig.Webhook(url, PLANTED, "", "", "")));
             cluster.startGateway("");
             String token = cluster.token("dataserver");
             secrets.add(token);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The ACME server pebble, with a DNS server that resolves every name to loopback. It requires external account binding. */
 final class Pebble implements AutoCloseable {
-    private static final String SECRET = "c2VjcmV0LW9mLXRoZS1leHRlcm5hbC1hY2NvdW50LWZvci10ZXN0cy0xMjM0NTY3";
+    static final String SECRET = "c2VjcmV0LW9mLXRoZS1leHRlcm5hbC1hY2NvdW50LWZvci10ZXN0cy0xMjM0NTY3";
 
     /** The HTTP challenges arrive here, as at port 80 of a load balancer. */
     final Forwarder challenges = new Forwarder();
@@ -89,6 +89,10 @@ final class Pebble implements AutoCloseable {
 
     void setReachable(boolean reachable) {
         entrance.to(reachable ? List.of(port) : List.of());
+    }
+
+    String directoryUrl() {
+        return "https://127.0.0.1:" + entrance.port() + "/dir";
     }
 
     /** The settings of {@code tls.acme} except the names, as members of a YAML mapping. */

@@ -49,7 +49,8 @@ class RsyslogIT {
                 """.formatted(directory, ca, server, server, port, received));
         AuditConfig config = new AuditConfig(
                 new AuditConfig.File(),
-                new AuditConfig.Syslog("tls://127.0.0.1:" + port, ca.toString(), client.toString(), client.toString()),
+                new AuditConfig.Syslog(
+                        "tls://127.0.0.1:" + port, ca.toString(), "", client.toString(), client.toString()),
                 new AuditConfig.Webhook(),
                 100);
         String[] command = {RSYSLOGD, "-n", "-f", settings.toString(), "-i", directory + "/pid"};

@@ -46,6 +46,7 @@ public final class AdminCommand implements Callable<Integer> {
                     "Watch and troubleshoot",
                     AlarmCommand.class,
                     ScrapeConfigCommand.class,
+                    ConfigCommand.class,
                     JobCommand.class,
                     InspectionCommands.Requests.class,
                     TraceCommand.class,

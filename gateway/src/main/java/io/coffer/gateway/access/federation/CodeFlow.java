@@ -89,9 +89,9 @@ record CodeFlow(ConfiguredProvider provider, Sources sources) {
         Map<String, String> headers = new HashMap<>(
                 Map.of("Content-Type", "application/x-www-form-urlencoded", "Accept", "application/json"));
         String file = client().clientSecretFile();
-        if (!file.isEmpty()) {
-            String pair =
-                    UriEncoding.component(client().clientId()) + ':' + UriEncoding.component(sources.secretIn(file));
+        String secret = file.isEmpty() ? client().clientSecret() : sources.secretIn(file);
+        if (!secret.isEmpty()) {
+            String pair = UriEncoding.component(client().clientId()) + ':' + UriEncoding.component(secret);
             headers.put(
                     "Authorization",
                     "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.US_ASCII)));

@@ -150,6 +150,26 @@ final class Directory implements AutoCloseable {
         }
     }
 
+    /** Fails unless a person can be found, and the base of the groups exists. */
+    void test() throws IOException {
+        if (!showsAnybody()) {
+            throw new IOException("user-filter finds no person below " + settings.userBase());
+        }
+        try {
+            if (!settings.groupBase().isEmpty() && !settings.groupFilter().isEmpty()) {
+                search(
+                        settings.groupBase(),
+                        SearchScope.BASE,
+                        Filter.createPresenceFilter("objectClass"),
+                        1,
+                        SearchRequest.NO_ATTRIBUTES);
+            }
+        } catch (LDAPException e) {
+            throw new IOException(
+                    "group-base cannot be read: " + DirectoryServers.failure(e).getMessage(), e);
+        }
+    }
+
     private Optional<Entry> person(String base, SearchScope scope, Filter filter) throws LDAPException, IOException {
         String nameAttribute = settings.nameAttribute();
         List<SearchResultEntry> found =

@@ -2,6 +2,7 @@ package io.coffer.gateway.access.federation;
 
 import com.unboundid.ldap.sdk.DN;
 import com.unboundid.ldap.sdk.LDAPException;
+import io.coffer.gateway.core.outbound.Trust;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -13,9 +14,10 @@ import java.util.stream.Stream;
  * @param urls the servers of one LDAP directory, which are tried in order. See docs/use/federation.md#ldap-and-active-directory
  * @param plain whether {@code ldap://} is used without StartTLS, which exposes passwords
  * @param caFile a PEM file of trusted CAs; empty for those of the Java runtime
+ * @param ca the trusted CAs as text in PEM, instead of {@code ca-file}
  * @param account the account in which the directory's people become users
  * @param bindDn the entry that performs searches; empty to search anonymously
- * @param bindPassword that entry's password. Set it through the variable
+ * @param bindPassword that entry's password. Keep it out of the configuration file
  * @param bindPasswordFile a file with the password, instead of {@code bind-password}. It is read on each use
  * @param userBase the search base for people
  * @param userFilter the filter that finds a person; {@code %s} is the escaped login name
@@ -29,6 +31,7 @@ public record DirectorySettings(
         List<String> urls,
         boolean plain,
         String caFile,
+        String ca,
         String account,
         String bindDn,
         String bindPassword,
@@ -50,6 +53,7 @@ public record DirectorySettings(
                 "",
                 "",
                 "",
+                "",
                 "(uid=%s)",
                 "uid",
                 "",
@@ -59,6 +63,7 @@ public record DirectorySettings(
     }
 
     public DirectorySettings {
+        Trust.checkSection(ca, caFile);
         urls = List.copyOf(urls);
         urls.forEach(DirectorySettings::address);
         if (!urls.isEmpty()) {

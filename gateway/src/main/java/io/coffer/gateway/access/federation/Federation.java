@@ -28,15 +28,27 @@ import org.slf4j.LoggerFactory;
 public final class Federation {
     private static final Logger LOG = LoggerFactory.getLogger(Federation.class);
 
-    private final Sources sources;
-    private final FederationSettings settings;
+    private final Outbound outbound;
+    private final AuditLog audit;
+    private final InstantSource clock;
     private final Entities entities;
     private final FederatedUsers users;
-    private final DirectoryLogins directory;
-    private final DirectoryWatch watch;
-    private final List<ConfiguredProvider> providers;
     private final IdTokens accountTokens;
     private final ClientCertificates certificates;
+    private volatile Configured configured;
+
+    /** The parts that a change of the settings replaces. A login reads them once, so it never mixes two configurations. */
+    private record Configured(
+            Sources sources,
+            DirectorySettings ldap,
+            Directory.Opener opener,
+            DirectoryLogins directory,
+            DirectoryWatch watch,
+            List<ConfiguredProvider> providers) {
+        boolean hasDirectory() {
+            return !ldap.urls().isEmpty();
+        }
+    }
 
     /** A person who has logged in, and the user that the person is here. */
     public record Login(Person person, Account account, User user) {}
@@ -45,35 +57,80 @@ public final class Federation {
     public record Vouched(IdToken token, OpenIdProvider provider) {}
 
     public Federation(Sources sources, Outbound outbound, Identities identities, AuditLog audit, InstantSource clock) {
-        this.sources = sources;
-        this.settings = sources.settings();
+        this.outbound = outbound;
+        this.audit = audit;
+        this.clock = clock;
         this.entities = identities.entities();
         this.users = new FederatedUsers(identities);
-        DirectorySettings ldap = settings.ldap();
-        DirectoryServers servers = new DirectoryServers(ldap, outbound.configured(), sources.trust(ldap.caFile()));
-        Directory.Opener opener = () -> new Directory(ldap, servers, sources.bindPassword(), clock);
-        this.directory = new DirectoryLogins(opener, clock);
-        this.watch = new DirectoryWatch(opener, users, entities, audit, clock);
-        this.providers = settings.openid().stream()
-                .map(one -> new ConfiguredProvider(
-                        one, new IdTokens(outbound.configured(), sources.trust(one.caFile()), clock)))
-                .toList();
-        this.accountTokens = new IdTokens(outbound.tenants(), sources.trust(settings.accountProvidersCaFile()), clock);
+        this.accountTokens = new IdTokens(
+                outbound.tenants(), sources.trust("", sources.settings().accountProvidersCaFile()), clock);
         this.certificates = new ClientCertificates(sources.clientAuthorities(), clock);
+        this.configured = wire(sources);
+    }
+
+    private Configured wire(Sources sources) {
+        DirectorySettings ldap = sources.settings().ldap();
+        DirectoryServers servers =
+                new DirectoryServers(ldap, outbound.configured(), sources.trust(ldap.ca(), ldap.caFile()));
+        Directory.Opener opener = () -> new Directory(ldap, servers, sources.bindPassword(), clock);
+        return new Configured(
+                sources,
+                ldap,
+                opener,
+                new DirectoryLogins(opener, clock),
+                new DirectoryWatch(opener, users, entities, audit, clock),
+                sources.settings().openid().stream()
+                        .map(one -> new ConfiguredProvider(
+                                one, new IdTokens(outbound.configured(), sources.trust(one.ca(), one.caFile()), clock)))
+                        .toList());
+    }
+
+    /** Replaces the directory and the providers. The {@link #job} must be made anew. */
+    public void configure(Sources sources) {
+        configured = wire(sources);
+    }
+
+    /** Binds to the directory of these settings, and searches it for people and groups. */
+    public void testDirectory(Sources sources) throws IOException {
+        requireAccount(sources.settings().ldap().account());
+        try (Directory directory = wire(sources).opener().open()) {
+            directory.test();
+        }
+    }
+
+    /** Fetches the discovery document and the keys of one provider of these settings. */
+    public void testProvider(Sources sources, ProviderSettings provider) throws IOException {
+        requireAccount(provider.account());
+        new IdTokens(outbound.configured(), sources.trust(provider.ca(), provider.caFile()), clock)
+                .keysOf(IdTokens.issuer(provider.issuer()))
+                .renewed();
+    }
+
+    private void requireAccount(String name) throws IOException {
+        try {
+            users.account(name);
+        } catch (RequestException e) {
+            throw new IOException(e.reason(), e);
+        }
+    }
+
+    private FederationSettings settings() {
+        return configured.sources().settings();
     }
 
     /** Logs a person of the directory in. */
     public Login withPassword(String name, String password) throws RequestException {
-        if (!hasDirectory()) {
+        Configured now = configured;
+        if (!now.hasDirectory()) {
             throw new RequestException(RequestError.ACCESS_DENIED, "No directory is configured.");
         }
-        return admit(settings.ldap().account(), directory.verify(name, password));
+        return admit(now.ldap().account(), now.directory().verify(name, password));
     }
 
     /** Logs a person of a provider in the configuration in. */
     public Login withToken(String token) throws RequestException {
         IdTokens.Claimed claimed = IdTokens.claimed(token);
-        ConfiguredProvider provider = providers.stream()
+        ConfiguredProvider provider = configured.providers().stream()
                 .filter(one -> one.isMeantBy(claimed))
                 .findFirst()
                 .orElseThrow(() -> new RequestException(
@@ -84,32 +141,32 @@ public final class Federation {
     }
 
     public boolean hasDirectory() {
-        return !settings.ldap().urls().isEmpty();
+        return configured.hasDirectory();
     }
 
     /** Whether a person of the directory logs in under this name. During an outage, only those who have logged in before are known. */
     public boolean isInDirectory(String name) throws RequestException {
-        if (!hasDirectory()) {
+        Configured now = configured;
+        if (!now.hasDirectory()) {
             return false;
         }
-        Optional<Boolean> known = directory.knows(name);
-        return known.isPresent()
-                ? known.get()
-                : users.hasOfDirectory(settings.ldap().account(), name);
+        Optional<Boolean> known = now.directory().knows(name);
+        return known.isPresent() ? known.get() : users.hasOfDirectory(now.ldap().account(), name);
     }
 
     /** Whether an account of this name, in this tenant, would receive the logins of an identity provider or block those of a project. */
     public boolean reserves(String account, String tenant) {
-        return (hasDirectory() && settings.ldap().account().equals(account))
-                || settings.openid().stream().anyMatch(one -> one.account().equals(account))
-                || settings.certificates().account().equals(account)
-                || (KeystoneLogins.isProject(settings.keystone(), account)
-                        && !settings.keystone().tenant().equalsIgnoreCase(tenant));
+        FederationSettings all = settings();
+        return (!all.ldap().urls().isEmpty() && all.ldap().account().equals(account))
+                || all.openid().stream().anyMatch(one -> one.account().equals(account))
+                || all.certificates().account().equals(account)
+                || (KeystoneLogins.isProject(all.keystone(), account)
+                        && !all.keystone().tenant().equalsIgnoreCase(tenant));
     }
 
     /** The providers at which browsers can sign in. */
     public List<ProviderSettings> providersOfConsole() {
-        return settings.openid().stream()
+        return settings().openid().stream()
                 .filter(one -> !one.console().clientId().isEmpty())
                 .toList();
     }
@@ -130,22 +187,23 @@ public final class Federation {
     }
 
     private CodeFlow flow(CodeRequest request) throws RequestException {
-        return providers.stream()
+        Configured now = configured;
+        return now.providers().stream()
                 .filter(one -> one.settings().name().equals(request.provider())
-                        && providersOfConsole().contains(one.settings()))
+                        && !one.settings().console().clientId().isEmpty())
                 .findFirst()
-                .map(one -> new CodeFlow(one, sources))
+                .map(one -> new CodeFlow(one, now.sources()))
                 .orElseThrow(() -> new RequestException(
                         RequestError.INVALID_ARGUMENT, "No provider of this name is configured for the console."));
     }
 
     /** Logs the holder of a client certificate in. */
     public Login withCertificate(List<X509Certificate> chain) throws RequestException {
-        if (settings.certificates().caFile().isEmpty()) {
+        if (settings().certificates().caFile().isEmpty()) {
             throw new RequestException(RequestError.ACCESS_DENIED, "Logins with certificates are not configured.");
         }
         Person holder = certificates.holder(chain);
-        Account account = users.account(settings.certificates().account());
+        Account account = users.account(settings().certificates().account());
         if (users.policyIds(account.id(), holder).orElse(List.of()).isEmpty()) {
             throw new RequestException(RequestError.ACCESS_DENIED, "No policy has the common name of the certificate.")
                     .because("the account " + account.name() + " has no policy " + holder.name());
@@ -181,22 +239,23 @@ public final class Federation {
      * @param name the name of one user; empty for all enabled users
      */
     public List<User> rebind(Caller caller, String name) throws RequestException {
-        if (!hasDirectory()) {
+        Configured now = configured;
+        if (!now.hasDirectory()) {
             throw new RequestException(
                     RequestError.INVALID_INPUT,
                     "This process has no directory in its configuration. In a cluster, ask a gateway.");
         }
-        AccountId account = users.account(settings.ldap().account()).id();
+        AccountId account = users.account(now.ldap().account()).id();
         try {
             if (name.isEmpty()) {
-                return watch.rebindAll(caller, account);
+                return now.watch().rebindAll(caller, account);
             }
             User user = entities.require(User.class, account, name);
             if (Origins.directoryEntry(user.origin()).isEmpty()) {
                 throw new RequestException(
                         RequestError.INVALID_INPUT, "The user " + name + " is not from the directory.");
             }
-            return watch.rebind(caller, user).stream().toList();
+            return now.watch().rebind(caller, user).stream().toList();
         } catch (IOException e) {
             throw new RequestException(
                     RequestError.IDP_COMMUNICATION_ERROR, "The directory can't be asked: " + e.getMessage());
@@ -214,15 +273,16 @@ public final class Federation {
                 throw new JobException(problem.get());
             }
         };
-        return Optional.of(
-                Job.every(JobKind.DIRECTORY_SYNC, settings.ldap().look(), pass).abandonedAfter(Duration.ZERO));
+        return Optional.of(Job.every(JobKind.DIRECTORY_SYNC, configured.ldap().look(), pass)
+                .abandonedAfter(Duration.ZERO));
     }
 
     /** Returns the reason if the comparison was not possible. */
     Optional<String> look(GatewayShare.Source share) {
+        Configured now = configured;
         try {
             if (entities.areOffered()) {
-                watch.look(users.account(settings.ldap().account()).id(), share.get());
+                now.watch().look(users.account(now.ldap().account()).id(), share.get());
             }
             return Optional.empty();
         } catch (IOException | RequestException e) {

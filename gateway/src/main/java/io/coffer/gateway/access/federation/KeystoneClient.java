@@ -86,7 +86,10 @@ final class KeystoneClient implements Measured {
         this.sources = sources;
         this.settings = sources.settings().keystone();
         this.web = new WebClient(
-                outbound.configured(), sources.trust(settings.caFile()), settings.timeout(), MAX_ANSWER_BYTES);
+                outbound.configured(),
+                sources.trust(settings.ca(), settings.caFile()),
+                settings.timeout(),
+                MAX_ANSWER_BYTES);
         this.clock = clock;
     }
 
@@ -185,7 +188,7 @@ final class KeystoneClient implements Measured {
         }
     }
 
-    private String logIn() throws IOException {
+    String logIn() throws IOException {
         ObjectNode request = JsonNodeFactory.instance.objectNode();
         ObjectNode auth = request.putObject("auth");
         ObjectNode identity = auth.putObject("identity");

@@ -25,6 +25,7 @@ import io.coffer.gateway.core.policy.IdentityPolicy;
 import io.coffer.gateway.core.policy.Match;
 import io.coffer.gateway.core.policy.Rights;
 import io.coffer.gateway.core.sender.Identity;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -52,8 +53,8 @@ public final class KeystoneLogins implements Measured {
     private static final String READER = "reader";
     private static final String GUEST = "guest";
 
-    private final KeystoneSettings settings;
-    private final KeystoneClient client;
+    private final MetricSet metrics = new MetricSet();
+    private final Outbound outbound;
     private final Identities identities;
     private final FederatedUsers users;
     private final AccountKeys accounts;
@@ -62,10 +63,23 @@ public final class KeystoneLogins implements Measured {
     private final Turns questions =
             new Turns("questions to Keystone", new Turns.Limits(16, 8, 256, Duration.ofSeconds(20)));
 
-    /** By the digest of a token, or by an access key. Refusals are kept apart and briefly, so that they cannot evict valid entries. */
-    private final Map<String, Vouched> known = Caches.ofEntries(MAX_REMEMBERED);
+    private volatile Cloud cloud;
 
-    private final Recent<String, Optional<Vouched>> recent;
+    /**
+     * One Keystone with its remembered answers, which a change of the settings discards.
+     *
+     * @param known by the digest of a token, or by an access key
+     * @param recent keeps refusals apart and briefly, so that they cannot evict valid entries
+     */
+    private record Cloud(
+            KeystoneSettings settings,
+            KeystoneClient client,
+            Map<String, Vouched> known,
+            Recent<String, Optional<Vouched>> recent) {}
+
+    private interface Question {
+        Optional<KeystoneClient.Subject> ask(KeystoneClient client) throws RequestException;
+    }
 
     private record Vouched(KeystoneClient.Subject subject, Lineage user, long askedMillis) {}
 
@@ -95,23 +109,43 @@ public final class KeystoneLogins implements Measured {
             AccountKeys accounts,
             AuditLog audit,
             InstantSource clock) {
-        this.settings = sources.settings().keystone();
-        this.client = new KeystoneClient(sources, outbound, clock);
+        this.outbound = outbound;
         this.identities = identities;
         this.users = new FederatedUsers(identities);
         this.accounts = accounts;
         this.audit = audit;
         this.clock = clock;
-        this.recent = new Recent<>(clock);
+        this.cloud = wire(sources);
+        metrics.onScrape(now -> now.include(cloud.client()));
+    }
+
+    private Cloud wire(Sources sources) {
+        return new Cloud(
+                sources.settings().keystone(),
+                new KeystoneClient(sources, outbound, clock),
+                Caches.ofEntries(MAX_REMEMBERED),
+                new Recent<>(clock));
+    }
+
+    /** Uses the Keystone of these settings from now on. */
+    public void configure(Sources sources) {
+        if (!sources.settings().keystone().equals(cloud.settings())) {
+            cloud = wire(sources);
+        }
+    }
+
+    /** Logs the service user in at the Keystone of these settings. */
+    public void test(Sources sources) throws IOException {
+        new KeystoneClient(sources, outbound, clock).logIn();
     }
 
     private boolean isConfigured() {
-        return !settings.url().isEmpty();
+        return !cloud.settings().url().isEmpty();
     }
 
     /** Whether a name has the form of a project's id, and a Keystone is configured. */
     public boolean isProject(String name) {
-        return isProject(settings, name);
+        return isProject(cloud.settings(), name);
     }
 
     static boolean isProject(KeystoneSettings settings, String name) {
@@ -123,38 +157,39 @@ public final class KeystoneLogins implements Measured {
         if (!isConfigured() || !TOKEN.matcher(token).matches()) {
             return Optional.empty();
         }
-        Optional<Vouched> vouched = vouched(KeystoneClient.digest(token), sender, () -> client.ofToken(token));
+        Optional<Vouched> vouched = vouched(KeystoneClient.digest(token), sender, client -> client.ofToken(token));
         return vouched.isEmpty() ? Optional.empty() : identity(vouched.get(), "");
     }
 
     /** Adds Keystone's EC2 credentials to the cluster's own keys, which come first. */
     public CredentialSource behind(CredentialSource own) {
-        return !isConfigured()
-                ? own
-                : new CredentialSource() {
-                    @Override
-                    public Optional<Credential> find(String accessKey) throws RequestException {
-                        Optional<Credential> found = own.find(accessKey);
-                        return found.isPresent() || !ID.matcher(accessKey).matches() ? found : credential(accessKey);
-                    }
+        return new CredentialSource() {
+            @Override
+            public Optional<Credential> find(String accessKey) throws RequestException {
+                Optional<Credential> found = own.find(accessKey);
+                return found.isPresent()
+                                || !isConfigured()
+                                || !ID.matcher(accessKey).matches()
+                        ? found
+                        : credential(accessKey);
+            }
 
-                    @Override
-                    public Optional<Credential> findSession(String token, SessionTokens.Use use)
-                            throws RequestException {
-                        return own.findSession(token, use);
-                    }
+            @Override
+            public Optional<Credential> findSession(String token, SessionTokens.Use use) throws RequestException {
+                return own.findSession(token, use);
+            }
 
-                    @Override
-                    public Optional<Session> readSession(String token, SessionTokens.Use use) {
-                        return own.readSession(token, use);
-                    }
-                };
+            @Override
+            public Optional<Session> readSession(String token, SessionTokens.Use use) {
+                return own.readSession(token, use);
+            }
+        };
     }
 
     /** All access keys are one party, because their senders are unknown here. So wrong keys leave places to tokens. */
     private Optional<Credential> credential(String accessKey) throws RequestException {
         Optional<Vouched> vouched =
-                vouched(accessKey, new Party("access keys", accessKey), () -> client.ofAccessKey(accessKey));
+                vouched(accessKey, new Party("access keys", accessKey), client -> client.ofAccessKey(accessKey));
         return vouched.isEmpty()
                 ? Optional.empty()
                 : identity(vouched.get(), accessKey)
@@ -162,33 +197,32 @@ public final class KeystoneLogins implements Measured {
                                 holder, vouched.get().subject().secret(), "", Long.MAX_VALUE, Long.MAX_VALUE, null));
     }
 
-    private Optional<Vouched> vouched(
-            String name, Party sender, Recent.Lookup<Optional<KeystoneClient.Subject>> question)
-            throws RequestException {
-        Vouched last = known.get(name);
+    private Optional<Vouched> vouched(String name, Party sender, Question question) throws RequestException {
+        Cloud at = cloud;
+        Vouched last = at.known().get(name);
         long now = clock.millis();
         if (last != null
                 && now >= last.askedMillis()
-                && now - last.askedMillis() < settings.cache().toMillis()
+                && now - last.askedMillis() < at.settings().cache().toMillis()
                 && now < last.subject().expiresMillis()) {
             return Optional.of(last);
         }
-        return recent.get(name, () -> {
+        return at.recent().get(name, () -> {
             try (Turns.Turn _ = questions.enter(sender)) {
                 long asked = clock.millis();
-                KeystoneClient.Subject subject = question.run()
+                KeystoneClient.Subject subject = question.ask(at.client())
                         .filter(found ->
                                 isProject(found.project()) && !found.user().isEmpty())
                         .orElse(null);
                 if (subject == null) {
-                    known.remove(name);
+                    at.known().remove(name);
                     return Optional.empty();
                 }
                 Person person = new Person(
                         Origins.ofKeystone(subject.user()), subject.user(), List.of(), Optional.empty(), Map.of());
                 Vouched vouched =
                         new Vouched(subject, Lineage.of(users.admit(account(subject.project()), person)), asked);
-                known.put(name, vouched);
+                at.known().put(name, vouched);
                 return Optional.of(vouched);
             }
         });
@@ -196,9 +230,9 @@ public final class KeystoneLogins implements Measured {
 
     private Optional<Identity.Signed> identity(Vouched vouched, String accessKey) throws RequestException {
         return identities.credentials().holderOf(vouched.user()).map(holder -> {
-            String role = hasAny(vouched, settings.roles())
+            String role = hasAny(vouched, cloud.settings().roles())
                     ? MEMBER
-                    : hasAny(vouched, settings.readerRoles()) ? READER : GUEST;
+                    : hasAny(vouched, cloud.settings().readerRoles()) ? READER : GUEST;
             Rights rights = withRole(holder.rights(), role);
             return new Identity.Signed(holder.account(), accessKey, holder.principal(), rights, holder.standing());
         });
@@ -254,7 +288,7 @@ public final class KeystoneLogins implements Measured {
     public Optional<Account> accountOf(String project, Party sender) throws RequestException {
         if (identities.tenants().findAccount(project).isEmpty()) {
             try (Turns.Turn _ = questions.enter(sender)) {
-                if (!client.hasProject(project)) {
+                if (!cloud.client().hasProject(project)) {
                     return Optional.empty();
                 }
             }
@@ -265,7 +299,8 @@ public final class KeystoneLogins implements Measured {
     /** The administrator of another tenant could give the name of a project to an account of its own, and would then get the project's data. */
     public boolean mayHaveItsName(Account account) {
         return !isProject(account.name())
-                || (!account.root() && account.tenant().equalsIgnoreCase(settings.tenant()));
+                || (!account.root()
+                        && account.tenant().equalsIgnoreCase(cloud.settings().tenant()));
     }
 
     private Account account(String project) throws RequestException {
@@ -283,7 +318,8 @@ public final class KeystoneLogins implements Measured {
 
     private Account create(String project) throws RequestException {
         try {
-            Account account = accounts.createAccount(project, "", EntityInfo.fold(settings.tenant()));
+            Account account = accounts.createAccount(
+                    project, "", EntityInfo.fold(cloud.settings().tenant()));
             audit.record(AuditEvent.begin(
                             AuditEvent.Api.KEYSTONE, "", clock.millis(), InetSocketAddress.createUnresolved("", 0))
                     .operation("CreateProjectAccount")
@@ -303,6 +339,6 @@ public final class KeystoneLogins implements Measured {
 
     @Override
     public MetricSet metrics() {
-        return client.metrics();
+        return metrics;
     }
 }

@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.federation;
 
+import io.coffer.gateway.core.outbound.Trust;
 import io.coffer.gateway.core.outbound.WebClient;
 import java.net.URI;
 import java.time.Duration;
@@ -10,8 +11,9 @@ import java.util.List;
  *
  * @param url the address of Keystone's API, such as {@code https://keystone:5000/v3}; empty for none. See docs/use/openstack.md
  * @param caFile a PEM file of trusted CAs; empty for those of the Java runtime
+ * @param ca the trusted CAs as text in PEM, instead of {@code ca-file}
  * @param user the name of Coffer's service user
- * @param password that user's password. Set it through the variable
+ * @param password that user's password. Keep it out of the configuration file
  * @param passwordFile a file with the password, instead of {@code password}. It is read for each login
  * @param project the project in which the service user has the role {@code admin}
  * @param domain the name of the domain of that user and project
@@ -24,6 +26,7 @@ import java.util.List;
 public record KeystoneSettings(
         String url,
         String caFile,
+        String ca,
         String user,
         String password,
         String passwordFile,
@@ -36,6 +39,7 @@ public record KeystoneSettings(
         Duration timeout) {
     public KeystoneSettings() {
         this(
+                "",
                 "",
                 "",
                 "coffer",
@@ -51,6 +55,7 @@ public record KeystoneSettings(
     }
 
     public KeystoneSettings {
+        Trust.checkSection(ca, caFile);
         roles = List.copyOf(roles);
         readerRoles = List.copyOf(readerRoles);
         if (!url.isEmpty()) {

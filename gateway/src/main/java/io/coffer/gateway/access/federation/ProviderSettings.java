@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.federation;
 
+import io.coffer.gateway.core.outbound.Trust;
 import io.coffer.gateway.core.outbound.WebClient;
 import java.net.URI;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.List;
  * @param issuer the {@code iss} of its tokens, and the base URL of its discovery document
  * @param clientIds the accepted audiences
  * @param caFile a PEM file of trusted CAs; empty for those of the Java runtime
+ * @param ca the trusted CAs as text in PEM, instead of {@code ca-file}
  * @param account the account in which the provider's people become users
  * @param nameClaim the claim with the user's name
  * @param groupsClaim the claim with group names; empty for none
@@ -24,6 +26,7 @@ public record ProviderSettings(
         String issuer,
         List<String> clientIds,
         String caFile,
+        String ca,
         String account,
         String nameClaim,
         String groupsClaim,
@@ -31,29 +34,41 @@ public record ProviderSettings(
         List<String> policies,
         Console console) {
     public ProviderSettings {
+        Trust.checkSection(ca, caFile);
         clientIds = List.copyOf(clientIds);
         policies = List.copyOf(policies);
     }
 
     public ProviderSettings() {
-        this("", "", List.of(), "", "", "sub", "groups", "", List.of(), new Console());
+        this("", "", List.of(), "", "", "", "sub", "groups", "", List.of(), new Console());
     }
 
     /**
      * The console as a client of the provider.
      *
      * @param clientId the one of {@code client-ids} with which the console signs people in; empty if it does not. See docs/console/sign-in.md#openid
-     * @param clientSecretFile a file with the client's secret; empty for a public client. It is read on each use
+     * @param clientSecret the client's secret; empty for a public client
+     * @param clientSecretFile a file with the secret, instead of {@code client-secret}. It is read on each use
      * @param scopes the scopes that the console requests
      * @param label the provider's name on the sign-in page; empty for its {@code name}
      */
-    public record Console(String clientId, String clientSecretFile, List<String> scopes, String label) {
+    public record Console(
+            String clientId, String clientSecret, String clientSecretFile, List<String> scopes, String label) {
         public Console {
             scopes = List.copyOf(scopes);
+            if (!clientSecret.isEmpty() && !clientSecretFile.isEmpty()) {
+                throw new IllegalArgumentException("give client-secret or client-secret-file, not both");
+            }
         }
 
         public Console() {
-            this("", "", List.of("openid", "profile", "email"), "");
+            this("", "", "", List.of("openid", "profile", "email"), "");
+        }
+
+        /** Leaves out the secret. */
+        @Override
+        public String toString() {
+            return "Console[" + clientId + "]";
         }
     }
 

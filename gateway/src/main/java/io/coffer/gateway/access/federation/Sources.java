@@ -88,8 +88,8 @@ public final class Sources {
     }
 
     /** @param caFile one that the settings name */
-    Trust trust(String caFile) {
-        return trustByFile.getOrDefault(caFile, Trust.SYSTEM);
+    Trust trust(String ca, String caFile) {
+        return ca.isEmpty() ? trustByFile.getOrDefault(caFile, Trust.SYSTEM) : Trust.ofGiven(ca);
     }
 
     String bindPassword() throws IOException {

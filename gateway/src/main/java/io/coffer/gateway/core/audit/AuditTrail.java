@@ -3,6 +3,8 @@ package io.coffer.gateway.core.audit;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -23,13 +25,23 @@ public final class AuditTrail implements AuditLog, AutoCloseable, Measured {
     /** How long a change waits for room at the first destination. This slows a flood down to the speed of the log. */
     private static final Duration ROOM_PATIENCE = Duration.ofSeconds(10);
 
+    /** How long a replaced destination may deliver its queue. Nodes must confirm a change of the settings within five seconds. */
+    private static final Duration RETIREMENT_PATIENCE = Duration.ofSeconds(3);
+
     private final MetricSet metrics = new MetricSet();
     private final AuditLines format;
     private final InstantSource clock;
-    private final List<Destination> destinations;
+    private final Ticker ticker;
+
+    /** The destinations that the host has configured. */
+    private final List<Destination> own;
+
     private final Optional<AuditFiles> files;
     private final LineBudget accounts;
     private final LineBudget strangers;
+
+    /** Those of the host, and then those of the cluster. */
+    private volatile List<Destination> destinations;
 
     /**
      * @param node the name of this process in its records
@@ -40,16 +52,19 @@ public final class AuditTrail implements AuditLog, AutoCloseable, Measured {
     private AuditTrail(Settings settings, List<AuditSink> sinks, InstantSource clock, Ticker ticker) {
         this.format = new AuditLines(settings.node());
         this.clock = clock;
-        this.destinations = sinks.stream()
+        this.ticker = ticker;
+        this.own = sinks.stream()
                 .map(sink -> new Destination(sink, format, clock, ticker))
                 .toList();
+        this.destinations = own;
         this.files = sinks.stream()
                 .flatMap(sink -> sink instanceof FileSink file ? Stream.of(file.files()) : Stream.empty())
                 .findFirst();
         int share = Math.ceilDiv(settings.refusalsPerMinute(), SHARES);
         this.accounts = new LineBudget(share, settings.refusalsPerMinute());
         this.strangers = new LineBudget(share, settings.refusalsPerMinute());
-        destinations.forEach(destination -> metrics.include(destination, "sink", destination.name()));
+        metrics.onScrape(
+                now -> destinations.forEach(destination -> now.include(destination, "sink", destination.name())));
     }
 
     /** Starts a thread for each sink. The sinks are closed with the result. */
@@ -59,28 +74,76 @@ public final class AuditTrail implements AuditLog, AutoCloseable, Measured {
         return trail;
     }
 
+    /**
+     * Replaces the destinations that the cluster has configured. The old ones first learn of that, and records that they do not take in time go to the
+     * new ones of the same names. One thread calls it at a time.
+     *
+     * @param author the principal that has stored the settings
+     */
+    public void redirect(List<AuditSink> sinks, String author) {
+        List<Destination> old = destinations.subList(own.size(), destinations.size());
+        List<byte[]> farewell = format.of(ownEvent("ReplaceAuditDestination")
+                .by(new AuditEvent.Who("", "", author, "", ""))
+                .succeeded(200));
+        List<Destination> fresh = sinks.stream()
+                .map(sink -> new Destination(sink, format, clock, ticker))
+                .toList();
+        fresh.forEach(Destination::start);
+        destinations = Stream.concat(own.stream(), fresh.stream()).toList();
+        for (Destination destination : old) {
+            destination.add(Series.CHANGES, "", farewell);
+            destination.beginStop();
+        }
+        long end = System.nanoTime() + RETIREMENT_PATIENCE.toNanos();
+        for (Destination destination : old) {
+            destination.retire(
+                    fresh.stream()
+                            .filter(one -> one.name().equals(destination.name()))
+                            .findFirst()
+                            .orElse(null),
+                    Duration.ofNanos(end - System.nanoTime()));
+        }
+    }
+
+    /** Writes one record to a sink that is not in use, and closes it. */
+    public void test(AuditSink sink) throws IOException {
+        try (sink) {
+            if (!sink.write(
+                    Series.CHANGES, format.of(ownEvent("TestAuditDestination").succeeded(200)))) {
+                throw new IOException("the server rejects the test record");
+            }
+        }
+    }
+
+    private AuditEvent.Builder ownEvent(String operation) {
+        return AuditEvent.begin(AuditEvent.Api.ADMIN, "", clock.millis(), InetSocketAddress.createUnresolved("", 0))
+                .operation(operation);
+    }
+
     @Override
     public void record(AuditEvent event) {
-        if (destinations.isEmpty()) {
+        List<Destination> all = destinations;
+        if (all.isEmpty()) {
             return;
         }
         String owner = Share.of(event).owner();
         if (isOverLimit(event, owner)) {
-            destinations.forEach(destination -> destination.leaveOut(event.series()));
+            all.forEach(destination -> destination.leaveOut(event.series()));
             return;
         }
         List<byte[]> lines = format.of(event);
         if (event.series() == Series.CHANGES) {
-            addChange(owner, lines);
+            addChange(all, owner, lines);
         } else {
-            destinations.forEach(destination -> destination.add(event.series(), owner, lines));
+            all.forEach(destination -> destination.add(event.series(), owner, lines));
         }
     }
 
-    private void addChange(String owner, List<byte[]> lines) {
-        boolean taken = destinations.getFirst().addChange(owner, lines, ROOM_PATIENCE);
-        for (Destination other : destinations.subList(1, destinations.size())) {
-            taken |= other.add(Series.CHANGES, owner, lines);
+    /** A destination of the cluster does not stand in for those of the host, or a key could keep a record from the process's log. */
+    private void addChange(List<Destination> all, String owner, List<byte[]> lines) {
+        boolean taken = all.getFirst().addChange(owner, lines, ROOM_PATIENCE);
+        for (Destination other : all.subList(1, all.size())) {
+            taken |= other.add(Series.CHANGES, owner, lines) && (own.isEmpty() || own.contains(other));
         }
         if (!taken) {
             Destination.logUndelivered(lines);

@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** The records of one series that wait for one destination, and the number of those that it will never get. Not thread-safe. */
 final class Backlog {
@@ -101,6 +103,12 @@ final class Backlog {
         if (!accepted && !batch.lines().isEmpty()) {
             drop(DropReason.REJECTED, batch.lines().size());
         }
+    }
+
+    /** Gives each waiting record with its owner, the oldest first. */
+    void forEach(BiConsumer<String, byte[]> action) {
+        Iterator<String> owner = owners.iterator();
+        lines.forEach(line -> action.accept(owner.next(), line));
     }
 
     List<byte[]> waiting() {

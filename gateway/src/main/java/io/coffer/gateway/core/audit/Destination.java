@@ -66,6 +66,11 @@ public final class Destination implements Measured {
     private boolean failing;
     private boolean started;
 
+    /** Whether the settings have replaced or removed the sink. Later records then go to the successor, if there is one. */
+    private boolean retired;
+
+    private @Nullable Destination successor;
+
     /** Null while the destination is idle. */
     private @Nullable Thread writer;
 
@@ -112,6 +117,9 @@ public final class Destination implements Measured {
 
     /** Returns false if the owner's share of the queue is full, so that the lines are dropped. */
     synchronized boolean add(Series series, String owner, List<byte[]> lines) {
+        if (retired) {
+            return successor != null && successor.add(series, owner, lines);
+        }
         wakeWriter();
         return backlog(series).add(owner, lines);
     }
@@ -149,6 +157,29 @@ public final class Destination implements Measured {
 
     /** Waits for the writer. Changes that the sink has not taken by then are written to the process's log, so that they are not lost. */
     void awaitStop(Duration patience) {
+        awaitWriter(patience);
+        reportWaiting();
+    }
+
+    /** Ends like {@link #awaitStop}, but passes the waiting records on. One that was in transit may arrive at both sinks. */
+    void retire(@Nullable Destination next, Duration patience) {
+        awaitWriter(patience);
+        synchronized (this) {
+            retired = true;
+            successor = next;
+            if (next == null) {
+                reportWaiting();
+                return;
+            }
+            backlogs.forEach((series, backlog) -> backlog.forEach((owner, line) -> {
+                if (!next.add(series, owner, List.of(line)) && series == Series.CHANGES) {
+                    logUndelivered(List.of(line));
+                }
+            }));
+        }
+    }
+
+    private void awaitWriter(Duration patience) {
         Thread last;
         synchronized (this) {
             last = writer;
@@ -156,6 +187,9 @@ public final class Destination implements Measured {
         if (last != null) {
             end(last, patience);
         }
+    }
+
+    private void reportWaiting() {
         if (waiting() > 0) {
             LOG.error("the audit log's {} has not taken {} records before the stop", name(), waiting());
             logUndelivered(waitingChanges());

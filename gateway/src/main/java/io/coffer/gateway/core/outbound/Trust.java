@@ -57,6 +57,29 @@ public final class Trust {
         }
     }
 
+    /** The authorities of a section that has the keys {@code ca} and {@code ca-file}. */
+    public static Trust ofSection(String ca, String caFile) throws IOException {
+        return ca.isEmpty() ? ofFile(caFile) : ofGiven(ca);
+    }
+
+    /** Checks the keys {@code ca} and {@code ca-file} of a section, without reading the file. */
+    public static void checkSection(String ca, String caFile) {
+        if (ca.isEmpty()) {
+            return;
+        }
+        if (!caFile.isEmpty()) {
+            throw new IllegalArgumentException("give ca or ca-file, not both");
+        }
+        if (ca.contains("PRIVATE KEY")) {
+            throw new IllegalArgumentException("ca is no secret, so it must not contain a private key");
+        }
+        try {
+            ofGiven(ca);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("ca: " + e.getMessage(), e);
+        }
+    }
+
     /** Only the authorities in this PEM text. */
     public static Trust ofPem(byte[] pem) throws GeneralSecurityException, IOException {
         return of(parse(new ByteArrayInputStream(pem)));

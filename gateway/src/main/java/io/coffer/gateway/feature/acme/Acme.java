@@ -15,11 +15,14 @@ import io.coffer.gateway.feature.acme.AcmeCertificate.PendingOrder;
 import io.coffer.gateway.feature.domain.Domains;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import org.shredzone.acme4j.connector.Resource;
+import org.shredzone.acme4j.exception.AcmeException;
 
 /** Wires ACME for one gateway, and looks up the answers to HTTP challenges, which needs no settings. Thread-safe. */
 public final class Acme implements Measured {
@@ -40,6 +43,10 @@ public final class Acme implements Measured {
     private final AcmeLedger ledger;
     private final AcmeSecrets secrets;
     private final Recent<String, AcmeState> recent;
+    private final AcmeWatch watch;
+    private volatile Configured configured = new Configured(new AcmeSettings(), Trust.SYSTEM);
+
+    private record Configured(AcmeSettings settings, Trust trust) {}
 
     public record Parts(
             MetadataService metadata,
@@ -49,21 +56,45 @@ public final class Acme implements Measured {
             OutboundGuard guard,
             InstantSource clock) {}
 
-    /** @param jobs to be started when the listeners are open, because the authority may call them */
-    public record Configured(AcmeWatch watch, List<Job> jobs) {}
-
     public Acme(Parts parts) {
         this.parts = parts;
         this.ledger = new AcmeLedger(parts.metadata());
         this.secrets = new AcmeSecrets(parts.metadata(), parts.sealer());
         this.recent = new Recent<>(parts.clock());
+        this.watch = new AcmeWatch(ledger, secrets);
     }
 
-    /** Loads the stored certificates. It does not call the authority. */
-    public Configured configure(AcmeSettings settings, Trust trust, NodeId self) {
-        AcmeWatch watch = new AcmeWatch(settings, ledger, secrets);
-        Job orders = orders(settings, trust, self).job();
-        return new Configured(watch, settings.enabled() ? List.of(orders, watch.loadAndFollow()) : List.of(orders));
+    /** Loads the stored certificates. It does not call the authority. The {@link #jobs} must be made anew. */
+    public void configure(AcmeSettings settings, Trust trust) {
+        configured = new Configured(settings, trust);
+        watch.configure(settings);
+    }
+
+    public AcmeWatch watch() {
+        return watch;
+    }
+
+    /** Start them when the listeners are open, because the authority may call them. */
+    public List<Job> jobs(NodeId self) {
+        Configured now = configured;
+        Job orders = orders(now.settings(), now.trust(), self).job();
+        return now.settings().enabled() ? List.of(orders, watch.job()) : List.of(orders);
+    }
+
+    /** Reads the authority's directory. It registers no account, because a key for that may be valid only once. */
+    public void test(AcmeSettings settings, Trust trust) throws IOException {
+        AcmeSession session = new AcmeSession(
+                settings.directory(), new WebClient(parts.guard(), trust, CALL_TIMEOUT, MAX_ANSWER_BYTES));
+        try {
+            session.resourceUrl(Resource.NEW_ORDER);
+            if (session.getMetadata().isExternalAccountRequired()
+                    && settings.eabKeyId().isEmpty()) {
+                throw new IOException("the authority requires eab-key-id and eab-secret");
+            }
+        } catch (AcmeException | RuntimeException e) {
+            Throwable cause = e.getCause() instanceof IOException failure ? failure : e;
+            throw new IOException("the authority's directory cannot be read: " + cause.getMessage(), e);
+        }
     }
 
     AcmeOrders orders(AcmeSettings settings, Trust trust, NodeId self) {

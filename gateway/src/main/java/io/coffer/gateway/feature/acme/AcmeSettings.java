@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.acme;
 
+import io.coffer.gateway.core.outbound.Trust;
 import io.coffer.gateway.core.outbound.WebClient;
 import io.coffer.gateway.feature.domain.DomainException;
 import io.coffer.gateway.feature.domain.DomainName;
@@ -14,10 +15,11 @@ import java.util.List;
  *
  * @param directory the URL of an ACME directory; empty to order no certificates. See docs/deploy/acme.md
  * @param caFile a PEM file of trusted CAs for the connection to that directory; empty for those of the Java runtime
+ * @param ca the trusted CAs as text in PEM, instead of {@code ca-file}
  * @param email the contact address of the ACME account
  * @param agreeToTerms whether you agree to the authority's terms of service, which is required
  * @param eabKeyId the key id for external account binding, if the authority requires it
- * @param eabSecret the HMAC key for external account binding, in base64url. Set it through the variable
+ * @param eabSecret the HMAC key for external account binding, in base64url. Keep it out of the configuration file
  * @param names host names and wildcards, each of which gets a certificate
  * @param customDomains whether every custom domain without an uploaded certificate gets one too
  * @param challenge the challenge for {@code names}: {@code http} or {@code dns}. Wildcards always use DNS
@@ -27,6 +29,7 @@ import java.util.List;
 public record AcmeSettings(
         String directory,
         String caFile,
+        String ca,
         String email,
         boolean agreeToTerms,
         String eabKeyId,
@@ -48,10 +51,11 @@ public record AcmeSettings(
     }
 
     public AcmeSettings() {
-        this("", "", "", false, "", "", List.of(), false, Challenge.HTTP, "", Duration.ofMinutes(5));
+        this("", "", "", "", false, "", "", List.of(), false, Challenge.HTTP, "", Duration.ofMinutes(5));
     }
 
     public AcmeSettings {
+        Trust.checkSection(ca, caFile);
         directory = directory.strip();
         email = email.strip();
         eabKeyId = eabKeyId.strip();

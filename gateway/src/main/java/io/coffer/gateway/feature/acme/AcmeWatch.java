@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The ordered certificates that this gateway presents. They stay in effect while the metadata are unavailable. Thread-safe; one thread loads. */
+/** The ordered certificates that this gateway presents. They stay in effect while the metadata are unavailable. Thread-safe. */
 public final class AcmeWatch {
     /** The start of the labels of these certificates in logs and metrics. */
     public static final String LABEL = "acme ";
@@ -24,17 +24,16 @@ public final class AcmeWatch {
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    private final AcmeSettings settings;
     private final AcmeLedger ledger;
     private final AcmeSecrets secrets;
     private final AtomicLong changes = new AtomicLong();
 
+    private volatile AcmeSettings settings = new AcmeSettings();
     private volatile Map<String, Opened> opened = Map.of();
 
     private record Opened(long revision, TlsIdentity identity) {}
 
-    AcmeWatch(AcmeSettings settings, AcmeLedger ledger, AcmeSecrets secrets) {
-        this.settings = settings;
+    AcmeWatch(AcmeLedger ledger, AcmeSecrets secrets) {
         this.ledger = ledger;
         this.secrets = secrets;
     }
@@ -61,23 +60,28 @@ public final class AcmeWatch {
         return changes.get();
     }
 
-    /** Loads the certificates now, so that the first handshake has them, and returns the job that follows their changes. */
-    Job loadAndFollow() {
+    /** Loads the certificates for new settings now, so that the next handshake has them. */
+    void configure(AcmeSettings next) {
+        settings = next;
         try {
             load();
         } catch (RequestException | GeneralSecurityException | IllegalStateException e) {
             LOG.warn("the certificates from ACME cannot be loaded yet: {}", e.getMessage());
         }
+        changes.incrementAndGet();
+    }
+
+    Job job() {
         return Job.every(JobKind.ACME_WATCH, INTERVAL, this::load)
                 .watching(Changes.Kind.SETTINGS)
                 .abandonedAfter(Duration.ZERO);
     }
 
     /** A configured name is served even if the orderer has retired it, because the orderer may have older settings. */
-    void load() throws RequestException, GeneralSecurityException {
+    synchronized void load() throws RequestException, GeneralSecurityException {
         Map<String, Opened> found = new HashMap<>();
         GeneralSecurityException failure = null;
-        for (AcmeCertificate one : ledger.read().certificates()) {
+        for (AcmeCertificate one : settings.enabled() ? ledger.read().certificates() : List.<AcmeCertificate>of()) {
             if (one.revision() == 0 || (one.retired() && !settings.names().contains(one.name()))) {
                 continue;
             }

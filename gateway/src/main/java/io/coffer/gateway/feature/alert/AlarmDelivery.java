@@ -15,8 +15,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** Sends alarms to the destinations of this gateway, and reports on those of all gateways. Thread-safe, except for the job's step. */
@@ -31,13 +33,18 @@ public final class AlarmDelivery implements Measured {
             .thenComparing(State::node);
 
     private final MetricSet metrics = new MetricSet();
-    private final String store;
+    private final MetadataService metadata;
     private final Supplier<Optional<ClusterHealth.Latest>> alarms;
     private final Peers peers;
     private final InstantSource clock;
-    private final AlarmTimes times;
-    private final List<Channel> channels;
+    private final AlarmTimes times = new AlarmTimes();
     private final Peers.Topic<Question, Answer> topic;
+
+    /** The channels of all destinations that were ever configured, by their names, so that a change of the settings forgets nothing. */
+    private final Map<String, Channel> known = new ConcurrentHashMap<>();
+
+    private volatile String store = "";
+    private volatile List<Channel> channels = List.of();
 
     /**
      * The configuration of one gateway.
@@ -81,16 +88,33 @@ public final class AlarmDelivery implements Measured {
             MetadataService metadata,
             Peers peers,
             InstantSource clock) {
-        this.store = settings.store();
+        this.metadata = metadata;
         this.alarms = alarms;
         this.peers = peers;
         this.clock = clock;
-        this.times = new AlarmTimes(settings.criticalAfter(), settings.warningAfter());
-        this.channels = settings.destinations().stream()
-                .map(destination -> new Channel(destination, settings.store(), peers.self(), metadata, metrics))
-                .toList();
         this.topic = peers.serve(new Peers.Topic<>(
                 "alarm-destinations", Question.class, Answer.class, _ -> new Answer(own()), Runnable::run));
+        configure(settings);
+    }
+
+    /** Replaces the destinations and the delays. The {@link #job} must be made anew. */
+    public void configure(Settings settings) {
+        List<Channel> next = new ArrayList<>();
+        for (Destination destination : settings.destinations()) {
+            Channel channel = known.computeIfAbsent(
+                    destination.name(),
+                    _ -> new Channel(destination, settings.store(), peers.self(), metadata, metrics));
+            channel.redirect(destination, settings.store());
+            next.add(channel);
+        }
+        times.setDelays(settings.criticalAfter(), settings.warningAfter());
+        store = settings.store();
+        channels = List.copyOf(next);
+    }
+
+    /** Sends a test message to a destination that need not be in use. */
+    public void test(Destination destination, String storeName) throws IOException {
+        destination.send(new Message(storeName, peers.self().name(), clock.millis(), List.of(), List.of(), 0));
     }
 
     /** Empty without destinations. */

@@ -15,8 +15,8 @@ final class AlarmTimes {
     /** An alarm has ended after this time without it, so that one which comes and goes is announced only once. */
     private static final long END_MILLIS = Duration.ofMinutes(1).toMillis();
 
-    private final Duration criticalAfter;
-    private final Duration warningAfter;
+    private volatile Duration criticalAfter = Duration.ZERO;
+    private volatile Duration warningAfter = Duration.ZERO;
     private final Map<String, Long> lastSeen = new HashMap<>();
     private final Map<String, Long> firstSeen = new HashMap<>();
 
@@ -27,7 +27,7 @@ final class AlarmTimes {
     private long completeSince = Long.MAX_VALUE;
     private long now;
 
-    AlarmTimes(Duration criticalAfter, Duration warningAfter) {
+    void setDelays(Duration criticalAfter, Duration warningAfter) {
         this.criticalAfter = criticalAfter;
         this.warningAfter = warningAfter;
     }

@@ -42,8 +42,6 @@ final class Channel {
 
     private static final int MAX_FAILURE = 300;
 
-    private final Destination destination;
-    private final String store;
     private final Peers.Peer self;
     private final MetadataService metadata;
     private final NamedValue<Ledger, RequestException> stored;
@@ -59,6 +57,8 @@ final class Channel {
     /** The last ledger that was read, with the unstored changes. */
     private volatile Ledger known = Ledger.EMPTY;
 
+    private volatile Destination destination;
+    private volatile String store;
     private volatile boolean standingIn;
     private volatile boolean hasUnstored;
     private volatile long sentMillis;
@@ -74,6 +74,13 @@ final class Channel {
         MetricSet own = metrics.labelled("destination", destination.name());
         this.sent = own.counter("coffer.alarm.messages.sent", "Alarm messages that a destination has accepted");
         this.failures = own.counter("coffer.alarm.messages.failed", "Attempts to send an alarm message that failed");
+    }
+
+    /** Sends later messages to another destination of the same name, which inherits the announced and the undelivered alarms. */
+    void redirect(Destination other, String storeName) {
+        destination = other;
+        store = storeName;
+        failure = "";
     }
 
     /**

@@ -17,7 +17,7 @@ public abstract class Destination {
     Destination() {}
 
     /** The name in metrics and stored values. */
-    abstract String name();
+    public abstract String name();
 
     /** The recipients or the host, without secrets. */
     abstract String address();

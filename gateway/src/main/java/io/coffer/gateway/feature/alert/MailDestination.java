@@ -78,7 +78,7 @@ public final class MailDestination extends Destination {
     }
 
     @Override
-    String name() {
+    public String name() {
         return "email";
     }
 

@@ -46,7 +46,7 @@ public final class WebhookDestination extends Destination {
     }
 
     @Override
-    String name() {
+    public String name() {
         return "webhook";
     }
 

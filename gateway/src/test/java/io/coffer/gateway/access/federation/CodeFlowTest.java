@@ -29,12 +29,13 @@ final class CodeFlowTest {
                             provider.issuer(),
                             List.of("coffer", "jobs"),
                             "",
+                            "",
                             "staff",
                             "sub",
                             "",
                             "",
                             List.of(),
-                            new ProviderSettings.Console("coffer", "", List.of("openid"), "")),
+                            new ProviderSettings.Console("coffer", "", "", List.of("openid"), "")),
                     new IdTokens(Outbound.DEFAULT.configured(), Trust.SYSTEM, clock)),
             Sources.NONE);
 

@@ -83,6 +83,7 @@ public final class FakeDirectory implements AutoCloseable {
                 urls,
                 plain,
                 "",
+                "",
                 account,
                 READER,
                 "reader-password",

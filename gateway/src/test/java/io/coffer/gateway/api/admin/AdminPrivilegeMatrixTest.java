@@ -317,6 +317,11 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FOR       GET events
             F         PUT events {'maxBytes':1}
             FORTAL    GET buckets/lab-data/events
+            FOR       GET config
+            FOR       GET config/sections
+            F         POST config {'unset':'alarms'}
+            F         POST config/test {'unset':'alarms'}
+            F         POST config/compare {}
             FOR       GET prices
             F         PUT prices/2030-01 {'currency':'EUR'}
             F         DELETE prices/2030-01

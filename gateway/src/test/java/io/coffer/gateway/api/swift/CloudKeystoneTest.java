@@ -52,6 +52,7 @@ class CloudKeystoneTest extends SwiftFixture {
         KeystoneSettings settings = new KeystoneSettings(
                 "http://127.0.0.1:" + keystone.getAddress().getPort() + "/v3",
                 "",
+                "",
                 "coffer",
                 "password",
                 "",

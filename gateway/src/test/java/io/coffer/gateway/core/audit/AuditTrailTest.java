@@ -87,6 +87,21 @@ class AuditTrailTest {
     }
 
     @Test
+    void theRecordsThatAReplacedSinkHasNotTakenGoToItsSuccessor() {
+        Sink broken = new Sink();
+        broken.failures.set(Integer.MAX_VALUE);
+        try (AuditTrail trail = trail(100)) {
+            trail.redirect(List.of(broken), "ann");
+            trail.record(change(1));
+            trail.redirect(List.of(sink), "bob");
+            trail.record(change(2));
+        }
+        assertThat(sink.count("\"user-")).isEqualTo(2);
+        assertThat(sink.count("ReplaceAuditDestination")).isOne();
+        assertThat(sink.count("\"bob\"")).isOne();
+    }
+
+    @Test
     void aStuckSinkHoldsUpNobodyAndAFloodPushesOutNoChange() {
         Sink other = new Sink();
         sink.held = new CompletableFuture<>();

@@ -94,6 +94,7 @@ final class AcmeOrdersTest extends AcmeFixture {
                 directory,
                 "",
                 "",
+                "",
                 true,
                 "",
                 "",

@@ -77,7 +77,7 @@ class AlarmDeliveryTest {
         }
 
         @Override
-        String name() {
+        public String name() {
             return "email";
         }
 
@@ -161,6 +161,23 @@ class AlarmDeliveryTest {
 
     private List<String> titles() {
         return received.stream().map(Message::title).toList();
+    }
+
+    @Test
+    void newSettingsRepeatNoAlarmAndKeepAnUndeliveredOne() {
+        second.running = false;
+        raise(DOWN);
+        pass(16);
+        first.reachesDestination = false;
+        raise(DOWN, down("data-2"));
+        pass(16);
+        raise(DOWN);
+        first.delivery.configure(
+                new AlarmDelivery.Settings("New", Duration.ofMinutes(1), Duration.ofMinutes(15), List.of(second)));
+        pass(5);
+        assertThat(titles())
+                .startsWith("[Lab] WARNING NODE_DOWN: data-1", "[New] WARNING NODE_DOWN: data-2")
+                .hasSize(3);
     }
 
     @Test

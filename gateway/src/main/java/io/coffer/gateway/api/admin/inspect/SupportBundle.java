@@ -47,6 +47,7 @@ final class SupportBundle {
             "GetHealth",
             "GetHistory",
             "GetUpgrade",
+            "GetConfig",
             "ListNodes",
             "ListDisks",
             "ListDrains",

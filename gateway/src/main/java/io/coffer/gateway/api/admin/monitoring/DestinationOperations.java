@@ -38,7 +38,7 @@ record DestinationOperations(AlarmDelivery delivery) {
             throw new AdminException(
                     409,
                     "NoAlarmDestination",
-                    "this process has no destination for alarms: set alarms.email or alarms.webhook on the gateways, and call one of them");
+                    "this process has no destination for alarms: set alarms.email or alarms.webhook with 'coffer admin config set', and call a gateway");
         }
         return new AlarmDestinationList(listed(tested), List.of());
     }

@@ -253,6 +253,7 @@ final class WebIdentityTest {
                         issuer.issuer(),
                         List.of("coffer"),
                         "",
+                        "",
                         "staff",
                         "preferred_username",
                         "groups",

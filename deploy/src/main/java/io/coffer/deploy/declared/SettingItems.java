@@ -1,0 +1,75 @@
+package io.coffer.deploy.declared;
+
+import io.coffer.deploy.client.StoreClient;
+import io.coffer.deploy.config.StorableKeys;
+import io.coffer.gateway.feature.config.SettingsException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The items of the cluster's settings. Each section is one item, because its keys are valid only together.
+ *
+ * @param atStart whether a refusal is only logged, because an unreachable server or a host's own settings must not keep a gateway from starting
+ */
+record SettingItems(Secrets secrets, boolean atStart) {
+    private static final Set<Integer> REFUSALS = Set.of(400, 409);
+
+    void add(Items items, List<Declaration.Setting> settings) {
+        Map<String, Map<String, String>> sections = new TreeMap<>();
+        for (Declaration.Setting setting : settings) {
+            String value = secrets.read(setting.value(), setting.variable(), setting.file())
+                    .orElseThrow();
+            String earlier = sections.computeIfAbsent(sectionOf(setting.key()), _ -> new TreeMap<>())
+                    .put(setting.key(), value);
+            Declaration.require(earlier == null, "the setting " + setting.key() + " is declared twice");
+        }
+        sections.forEach((section, values) -> items.add(new Item(
+                "settings " + section,
+                JsonMapper.shared().writeValueAsString(values),
+                Item.Secrecy.PARTLY,
+                List.of(),
+                store -> compare(store, Map.of("set", values)))));
+    }
+
+    private static String sectionOf(String key) {
+        try {
+            return StorableKeys.all().require(key).section();
+        } catch (SettingsException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private Finding compare(Store store, Map<String, ?> change) throws IOException {
+        StoreClient.Answer answer = store.post("config/compare", change);
+        if (REFUSALS.contains(answer.status())) {
+            return atStart ? Finding.skip(answer.message()) : Finding.conflict(answer.message());
+        }
+        JsonNode changes = store.json(Store.require(answer)).path("changes");
+        if (changes.isEmpty()) {
+            return Finding.SAME;
+        }
+        return Finding.set(describe(changes, "from"), describe(changes, "to"), () -> {
+            StoreClient.Answer result = store.post("config", change);
+            // A conflict with another gateway that starts is resolved by a further comparison.
+            if (atStart && REFUSALS.contains(result.status()) && !result.code().equals("Conflict")) {
+                throw new Finding.PostponedException(result.message());
+            }
+            Store.require(result);
+        });
+    }
+
+    private static String describe(JsonNode changes, String side) {
+        return changes.valueStream()
+                .filter(one -> !one.path(side).asString("").isEmpty())
+                .map(one -> one.path("key").asString("").replaceFirst(".*\\.", "")
+                        + '='
+                        + one.path(side).asString(""))
+                .collect(Collectors.joining(", "));
+    }
+}

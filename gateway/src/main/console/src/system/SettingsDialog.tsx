@@ -1,0 +1,110 @@
+import { Checkbox, Textarea, TextInput } from "@mantine/core";
+import { useState } from "react";
+import { admin, answer, type Schema } from "../api/admin";
+import { shell } from "../ui/Command";
+import { FormDialog } from "../ui/Dialog";
+import { showDone, showFailure } from "../ui/notices";
+import { common } from "../ui/texts";
+import { t } from "./texts";
+
+type Field = Schema["ConfigField"];
+
+const ANY_ITEM = "NAME";
+
+/** Whether the section stands for a new item of a list, such as an OpenID provider. */
+export const isPattern = ({ name }: Schema["ConfigSection"]) => name.endsWith(`.${ANY_ITEM}`);
+
+const present = (field: Field) => (field.stored ? field.value : field.defaultValue);
+
+function FieldInput({ field, value, onChange }: { field: Field; value: string; onChange: (value: string) => void }) {
+  const texts = { label: field.name, description: <span lang="en">{field.meaning}</span> };
+  switch (field.kind) {
+    case "FLAG":
+      return (
+        <Checkbox
+          {...texts}
+          checked={/^(true|yes|on)$/i.test(value)}
+          onChange={(event) => onChange(String(event.target.checked))}
+        />
+      );
+    case "CERTIFICATES":
+      return <Textarea {...texts} rows={3} value={value} onChange={(event) => onChange(event.target.value)} />;
+    default:
+      return (
+        <TextInput
+          {...texts}
+          type={field.kind === "SECRET" && value !== field.value ? "password" : "text"}
+          autoComplete="off"
+          value={value}
+          onFocus={(event) => field.kind === "SECRET" && event.target.select()}
+          onChange={(event) => onChange(event.target.value)}
+        />
+      );
+  }
+}
+
+function wordsFor(field: Field, value: string): string[] {
+  if (field.kind === "SECRET") return ["--ask", field.name];
+  return field.kind === "CERTIFICATES" ? ["--file", `${field.name}=ca.pem`] : [`${field.name}=${value}`];
+}
+
+/** The form of one section, which follows from the descriptions of its keys. A field that returns to its default is unset. */
+export function SettingsDialog({ section, onClose }: { section: Schema["ConfigSection"]; onClose: () => void }) {
+  const [item, setItem] = useState("");
+  const [typed, setTyped] = useState<Record<string, string>>({});
+  const [removing, setRemoving] = useState(false);
+  const name = isPattern(section) ? section.name.replace(ANY_ITEM, () => item) : section.name;
+  const entered = (field: Field) => typed[field.name] ?? present(field);
+  const stored = section.fields.filter((field) => field.stored);
+  const changed = section.fields.filter((field) => entered(field) !== present(field));
+  const set = removing ? [] : changed.filter((field) => entered(field) !== field.defaultValue);
+  const unset = removing ? stored : changed.filter((field) => !set.includes(field));
+  const save = async () => {
+    const body = {
+      set: Object.fromEntries(set.map((field) => [`${name}.${field.name}`, entered(field)])),
+      unset: unset.map((field) => `${name}.${field.name}`).join(","),
+    };
+    const { tests, problems } = await answer(admin.POST("/v1/config", { body }));
+    if (problems.length > 0) showFailure(new Error(problems.map((one) => `${one.host}: ${one.problem}`).join("; ")));
+    else showDone([t.settingsSaved, ...tests.map(({ result }) => result)].join(" "));
+  };
+  return (
+    <FormDialog
+      title={section.name}
+      size="lg"
+      submit={removing ? common.remove : t.testAndSave}
+      destructive={removing}
+      disabled={set.length + unset.length === 0 || (isPattern(section) && !item)}
+      onClose={onClose}
+      onSubmit={save}
+      command={shell(
+        "coffer admin config set",
+        name,
+        ...set.flatMap((field) => wordsFor(field, entered(field))),
+        ...unset.flatMap((field) => ["--unset", field.name]),
+      )}
+    >
+      {isPattern(section) && (
+        <TextInput
+          label={common.name}
+          description={t.itemNameHint}
+          value={item}
+          onChange={(event) => setItem(event.target.value)}
+          data-autofocus
+        />
+      )}
+      {!removing &&
+        section.fields.map((field) => (
+          <FieldInput
+            key={field.name}
+            field={field}
+            value={entered(field)}
+            onChange={(value) => setTyped({ ...typed, [field.name]: value })}
+          />
+        ))}
+      {stored.length > 0 && (
+        <Checkbox label={t.removeSection} checked={removing} onChange={(event) => setRemoving(event.target.checked)} />
+      )}
+    </FormDialog>
+  );
+}
