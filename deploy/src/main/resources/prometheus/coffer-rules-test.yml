@@ -74,6 +74,8 @@ tests:
       - {series: 'coffer_nodes{job="coffer-x", cluster="a", role="metaserver", state="down"}', values: 1x30}
       - {series: 'coffer_raft_follower_lag_entries{job="coffer-x", cluster="a", group="1"}', values: 20000x30}
       - {series: 'coffer_alarms{job="coffer-x", cluster="a", kind="node_down", severity="warning"}', values: 1x30}
+      - {series: 'coffer_alarms{job="coffer-x", cluster="a", kind="volumes_degraded", severity="warning"}', values: 1x30}
+      - {series: 'coffer_alarm_causes{job="coffer-x", cluster="a", kind="host_down", subject="a-2", severity="warning"}', values: 1x30}
       - {series: 'up{job="coffer-x", cluster="b", instance="b-1:9001"}', values: 1x30}
       - {series: 'up{job="coffer-x", cluster="b", instance="b-2:9001"}', values: 0x30}
       - {series: 'coffer_node_scraped{job="coffer-x", cluster="b", instance="b-1"}', values: 1x30}

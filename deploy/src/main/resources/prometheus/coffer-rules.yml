@@ -4,22 +4,29 @@
 groups:
   - name: coffer
     rules:
+      # One cause fires one alert. The single alarms count only for gateways of releases before 0.4.0, which export no causes.
       - alert: CofferCriticalAlarm
-        expr: max by (job, cluster, kind) (max_over_time(coffer_alarms{severity="critical"}[1m]) > 0)
+        expr: >-
+          max by (job, cluster, kind, subject) (max_over_time(coffer_alarm_causes{severity="critical"}[1m]) > 0)
+          or max by (job, cluster, kind) (max_over_time(coffer_alarms{severity="critical"}[1m]) > 0)
+          unless on (job, cluster) max_over_time(coffer_alarm_causes[1m])
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: 'The cluster has the critical alarm {{ $labels.kind }}.'
+          summary: 'The cluster has the critical alarm {{ $labels.kind }}{{ with $labels.subject }} for {{ . }}{{ end }}.'
           description: 'A critical alarm has lasted for about two minutes, and the label `kind` names it. Act now: `coffer admin health` shows its subject and the remedy. For `metadata_unreachable` that command fails too; start the metaservers that are down, or recover the metadata.'
           runbook: docs/operate/alerts.md#coffercriticalalarm
           runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#coffercriticalalarm'
 
       - alert: CofferWarning
-        expr: max by (job, cluster, kind) (max_over_time(coffer_alarms{severity="warning"}[5m]) > 0)
+        expr: >-
+          max by (job, cluster, kind, subject) (max_over_time(coffer_alarm_causes{severity="warning"}[5m]) > 0)
+          or max by (job, cluster, kind) (max_over_time(coffer_alarms{severity="warning"}[5m]) > 0)
+          unless on (job, cluster) max_over_time(coffer_alarm_causes[5m])
         for: 20m
         labels: {severity: warning}
         annotations:
-          summary: 'The cluster has the alarm {{ $labels.kind }}.'
+          summary: 'The cluster has the alarm {{ $labels.kind }}{{ with $labels.subject }} for {{ . }}{{ end }}.'
           description: 'A warning has lasted for more than 15 minutes, which is longer than a restart takes. `coffer admin health` shows its subject and the remedy, and the list of alarms links to the procedures.'
           runbook: docs/operate/alerts.md#cofferwarning
           runbook_url: '{{ with query "coffer_runbooks_info" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}file:///opt/coffer/docs/operate/alerts.md{{ end }}#cofferwarning'

@@ -30,6 +30,7 @@ final class FormatsTest {
             "NamedValue", "stores the values of its users, which are checked in its place",
             "SnapshotTable", "is for simulated disks",
             "DirectoryTarget", "stores what it is given, as backup.md describes it",
+            "ScrapeConfigCommand", "writes files for Prometheus and Grafana",
             "Rehearsal", "is a part of the build",
             "StackMaps", "is a part of the build");
 

@@ -139,6 +139,7 @@ class ScrapeConfigTest {
         });
         JsonNode alert = api("alerts").path("alerts").path(0);
         assertThat(alert.path("labels").path("cluster").asString()).isEqualTo("test");
+        assertThat(alert.path("labels").path("subject").asString()).contains("two");
         URI runbook = URI.create(alert.path("annotations").path("runbook_url").asString());
         assertThat(get(http, runbook)).contains("<section id=\"" + runbook.getFragment() + "\"><h2>CofferWarning");
     }
@@ -181,21 +182,41 @@ class ScrapeConfigTest {
                 KEYS,
                 AcceptedLosses.NONE));
 
-        Path files = Files.createDirectory(directory.resolve("elsewhere"));
-        Files.writeString(
-                files.resolve("prometheus.yml"),
-                scrapeConfig(
-                        "--admin",
-                        "https://" + address("admin"),
-                        "--ca",
-                        directory.resolve("data/keys/certificate.pem").toString()));
-        startPrometheus(files);
+        startPrometheus(savePrinted(
+                "--admin",
+                "https://" + address("admin"),
+                "--ca",
+                directory.resolve("data/keys/certificate.pem").toString()));
 
         eventually(() -> assertThat(labels(
                         "coffer_raft_term{group='0'} or coffer_disk_total_bytes or coffer_s3_requests_available",
                         "instance"))
                 .hasSize(3)
                 .containsOnly(address("admin")));
+    }
+
+    @Test
+    void theTokenDoesNotOverrideTheListOfReaders() throws Exception {
+        String yaml =
+                "{directories: ['%s'], s3.address: '127.0.0.1:0', admin.address: '%s', admin.console.metrics-from: [192.0.2.1]}"
+                        .formatted(directory.resolve("data"), address("admin"));
+        resources.add(CofferServer.start(
+                ConfigLoader.load(ServerConfig.class, new ConfigSource("server", yaml, Map.of(), Set.of())),
+                KEYS,
+                AcceptedLosses.NONE));
+
+        startPrometheus(savePrinted("--admin", "http://" + address("admin")));
+
+        eventually(() -> assertThat(api("targets").findValuesAsString("lastError"))
+                .singleElement()
+                .asString()
+                .contains("403"));
+    }
+
+    private Path savePrinted(String... options) throws IOException {
+        Path files = Files.createDirectory(directory.resolve("elsewhere"));
+        Files.writeString(files.resolve("prometheus.yml"), scrapeConfig(options));
+        return files;
     }
 
     private CombinedProcess startHost(String name, String roles, String token) throws Exception {
