@@ -23,6 +23,8 @@ final class HostNames {
     /** By the ids and the names of the nodes. */
     private final Map<String, Names> known = new HashMap<>();
 
+    private boolean hasAsked;
+
     private HostNames(AdminClient client, boolean isWanted) {
         this.client = client;
         this.isWanted = isWanted;
@@ -55,7 +57,17 @@ final class HostNames {
         return items;
     }
 
+    /** The name of a node that the API shows by its id. */
+    String node(String idOrName) {
+        readNodes();
+        return known.getOrDefault(idOrName, new Names(idOrName, "")).node;
+    }
+
     private void readNodes() {
+        if (hasAsked) {
+            return;
+        }
+        hasAsked = true;
         JsonNode nodes;
         try {
             nodes = client.list(Map.of(), "nodes");

@@ -20,10 +20,11 @@ final class JobCommand extends Noun {
         try (AdminClient client = admin.client()) {
             JsonNode jobs = client.list(Map.of(), "jobs");
             if (!admin.printsJson()) {
+                HostNames names = HostNames.of(client);
                 jobs.forEach(job -> ((ObjectNode) job)
                         .put("progress", progress(job))
                         .put("late", late(job))
-                        .put("owners", owners(job)));
+                        .put("owners", owners(job, names)));
             }
             admin.print(
                     jobs,
@@ -33,9 +34,11 @@ final class JobCommand extends Noun {
     }
 
     /** The names of all owners would push the later columns off the screen. */
-    private static String owners(JsonNode job) {
+    private static String owners(JsonNode job, HostNames names) {
         JsonNode owners = job.path("owners");
-        return owners.size() > 1 ? owners.size() + " nodes" : owners.path(0).asString("");
+        return owners.size() > 1
+                ? owners.size() + " nodes"
+                : names.node(owners.path(0).asString(""));
     }
 
     private static String late(JsonNode job) {
@@ -66,7 +69,9 @@ final class JobCommand extends Noun {
                 "lateSeconds?",
                 "lastError?");
         try (AdminClient client = admin.client()) {
-            admin.print(client.get("jobs", job), Map.of("processes", columns));
+            JsonNode shown = client.get("jobs", job);
+            HostNames.forTables(admin, client).addTo(shown.path("processes"));
+            admin.print(shown, Map.of("processes", columns));
         }
         return 0;
     }

@@ -12,9 +12,16 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** {@code coffer admin volume}. */
 @Command(name = "volume", description = "Volumes and the disks that hold them.")
-final class VolumeCommand extends ListingCommands.Listing {
-    VolumeCommand() {
-        super("volumes", List.of("volumeId", "epoch", "policy", "scheme", "state", "behind", "members"));
+final class VolumeCommand extends Noun {
+    @Command(name = "list", description = "List all volumes.")
+    int list() throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            JsonNode volumes = client.list(Map.of(), "volumes");
+            HostNames names = HostNames.forTables(admin, client);
+            volumes.forEach(volume -> names.addTo(volume.path("members")));
+            admin.print(volumes, List.of("volumeId", "epoch", "policy", "scheme", "state", "behind", "members"));
+        }
+        return 0;
     }
 
     @Command(

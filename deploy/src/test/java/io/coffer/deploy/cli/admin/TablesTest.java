@@ -44,6 +44,17 @@ final class TablesTest extends AdminCommandFixture {
     }
 
     @Test
+    void theNodeOfASingleProcessIsNotShownByItsId() {
+        answers.put("GET /v1/nodes", "{\"items\":[{\"nodeId\":\"n1\",\"name\":\"\"}]}");
+        answers.put("GET /v1/volumes", "{\"items\":[{\"members\":[{\"node\":\"n1\"}]}]}");
+        answers.put("GET /v1/jobs", "{\"items\":[{\"owners\":[\"n1\"]}]}");
+        assertThat(run("volume", "list")).isZero();
+        assertThat(run("job", "list")).isZero();
+        assertThat(out.toString().lines().filter(line -> line.contains("server")))
+                .hasSize(2);
+    }
+
+    @Test
     void aPageThatNeedsAFurtherColumnRepeatsTheHeadings() {
         answers.put("GET /v1/accounts?limit=1000", "{\"items\":[{\"name\":\"a\"}],\"next\":\"a\"}");
         answers.put(
