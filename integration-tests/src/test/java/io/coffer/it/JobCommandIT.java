@@ -85,7 +85,7 @@ class JobCommandIT {
                     .extracting(job -> job.path("name").asString(""))
                     .hasSameElementsAs(jobsOfUnusedParts());
             assertThat(InProcessAdmin.run(ROOT_KEY, "--admin", process.admin().toString(), "job", "list"))
-                    .contains("EXPECTED END")
+                    .contains("LAST RUN")
                     .containsPattern("(?m)^lifecycle +(IDLE|RUNNING) +[^- ]");
             assertThatThrownBy(() -> text(process, "pause", "metadata-copies"))
                     .hasMessageContaining("cannot be paused");
