@@ -35,6 +35,7 @@ class JobCommandIT {
             "metaserver/src/main/java/io/coffer/metaserver/background/ClusterBackground.java",
             "gateway/src/main/java/io/coffer/gateway/access/federation/Federation.java",
             "gateway/src/main/java/io/coffer/gateway/feature/acme/AcmeWatch.java",
+            "deploy/src/main/java/io/coffer/deploy/node/HostKey.java",
             "gateway/src/main/java/io/coffer/gateway/feature/alert/AlarmDelivery.java");
 
     private static List<String> jobsOfUnusedParts() throws IOException {
